@@ -48,10 +48,11 @@ final class CommandsIT {
         assertThat(kube.run("bucket delete shpo --yes").err()).contains("too old");
         kube.answers.put(
                 "GET /admin/v1/node",
-                "200 {'state':'ready','buckets':[{'name':'shpo'}],'bucketIds':['shop.0000000a','shpo.0000000b']}");
+                "200 {'state':'ready','buckets':[{'name':'shpo','mode':'leader','crossSlot':true}],"
+                        + "'bucketIds':['shop.0000000a','shpo.0000000b']}");
         kube.answers.put("DELETE /admin/v1/buckets/shpo.0000000b", "200 {'epoch':2}");
 
-        assertThat(kube.run("bucket list").out()).contains("shpo.0000000b");
+        assertThat(kube.run("bucket list").out()).contains("shpo.0000000b", "leader (crossSlot)");
         assertThat(kube.run("bucket delete shop --yes").err()).contains("remove it there first");
         assertThat(kube.run("bucket delete shp --yes").err()).contains("there is no bucket shp");
         assertThat(kube.run("bucket delete shpo").err()).contains("nothing was done");

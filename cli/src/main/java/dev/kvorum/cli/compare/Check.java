@@ -110,8 +110,9 @@ public final class Check implements PairSink {
         String size = "the keys and values have " + (bytes >> 20) + " MiB";
         if (maxBytes > 0 && bytes > maxBytes) {
             problem(size + ", so the bucket would evict some; raise its maxBytes");
-        } else if (bytes > ADVISED_SHARD_BYTES && bucket.joinsAllKeys()) {
-            note(size + ", and the bucket is one shard, which should be kept to about 1 GB");
+        } else if (bytes > ADVISED_SHARD_BYTES && bucket.hasOneSlot()) {
+            note(size + ", and the bucket is one shard, which should be kept to about 1 GB; one with crossSlot"
+                    + " spreads over all nodes");
         }
     }
 

@@ -26,6 +26,7 @@ final class UsedCommands {
             + "|client\\|(kill|pause|unpause|no-evict|no-touch|capa))(\\|.*)?");
 
     private static final Pattern SCRIPTS = Pattern.compile("eval.*|fcall.*");
+    private static final Pattern LISTING = Pattern.compile("keys|scan|dbsize|randomkey");
     private static final Pattern GROUPS = Pattern.compile("xgroup.*|xreadgroup|xack|xpending|xclaim|xautoclaim");
     private static final Pattern JOINING = Pattern.compile("exec|eval.*|fcall.*|rename.*|copy|msetnx|smove|b?lmove"
             + "|b?rpoplpush|bitop|pfmerge|[sz](union|inter|diff).*|zrangestore|geosearchstore");
@@ -72,12 +73,25 @@ final class UsedCommands {
                     + String.join(", ", ofOperations));
         }
         if (!used(SCRIPTS).isEmpty() && !bucket.allowsScripts()) {
-            tally.problem("the bucket allows no scripts (" + used(SCRIPTS) + "); use a Redis bucket");
+            tally.problem("the bucket allows no scripts (" + used(SCRIPTS) + "); set scripts: true");
         }
         if (!used(JOINING).isEmpty() && !bucket.joinsAllKeys()) {
             String message = "the bucket refuses " + used(JOINING) + " on keys "
                     + (bucket.joinsKeysOfSlot() ? "with different hash tags" : "that differ") + "; use a Redis bucket";
-            tally.note(message + " if the application sends such");
+            tally.note(message + " or crossSlot if the application sends such");
+        }
+        if (!bucket.hasOneSlot()) {
+            checkSpreadBucket();
+        }
+    }
+
+    private void checkSpreadBucket() {
+        if (!used(LISTING).isEmpty() && (!used(SCRIPTS).isEmpty() || calls.containsKey("exec"))) {
+            tally.note("the bucket refuses " + used(LISTING) + " inside scripts and transactions; use a Redis bucket"
+                    + " if the application lists keys there");
+        }
+        if (calls.containsKey("move")) {
+            tally.problem("MOVE was called, and works only between the databases of a Redis bucket");
         }
     }
 

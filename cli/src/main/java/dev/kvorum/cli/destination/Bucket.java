@@ -161,6 +161,11 @@ public final class Bucket implements AutoCloseable {
         return joins("kvorum{a}", "kvorum{b}");
     }
 
+    /** Whether all its keys lie in one shard. With {@code crossSlot} they do not, although it joins them all. */
+    public boolean hasOneSlot() {
+        return !session(0).attempt("CLUSTER", "INFO").line("kvorum_slot_").isEmpty();
+    }
+
     /** False for a quorum bucket. */
     public boolean joinsKeysOfSlot() {
         return joins("kvorum{a}1", "kvorum{a}2");

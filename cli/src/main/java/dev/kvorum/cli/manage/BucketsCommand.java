@@ -32,9 +32,10 @@ public final class BucketsCommand extends Subcommand {
 
     private static List<String> row(JsonNode node, JsonNode bucket) {
         String name = Json.text(bucket, "name");
+        String kind = bucket.path("crossSlot").asBoolean() ? " (crossSlot)" : "";
         return List.of(
                 name,
-                bucket.path("redis").asBoolean() ? "leader (redis)" : Json.text(bucket, "mode"),
+                bucket.path("redis").asBoolean() ? "leader (redis)" : Json.text(bucket, "mode") + kind,
                 Json.text(bucket, "database"),
                 idOf(node, name).orElse(""));
     }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -157,6 +158,35 @@ class MigrationIT {
         for (String read : List.of("LRANGE queue 0 -1", "ZRANGE scores 0 -1", "XRANGE log - +")) {
             assertThat(flat(send(bucket, read))).isEqualTo(flat(send(redis, read)));
         }
+    }
+
+    @Test
+    void aBucketWithCrossSlotIsCheckedFollowedExportedAndImported() throws Exception {
+        fill();
+        redis.ask("SET", "long", "x".repeat(5_000_000));
+        redis.ask("FUNCTION", "LOAD", LIBRARY);
+        redis.ask("EVAL", "for i = 1, 1200 do redis.call('SET', 'many' .. i, i) end redis.call('KEYS', 'a')", 0);
+        Function<String, Run> spread = words -> run((words + " -b spread --functions").split(" ", -1));
+        String source = "import --from " + REDIS + "/0";
+        Run checked = spread.apply(source + " --check");
+        assertThat(checked.out()).isEqualTo("1209 keys checked, no problems found\n");
+        assertThat(checked.err()).contains("KEYS inside scripts").doesNotContain("hash tags");
+        assertThat(fromRedis("--check").err()).doesNotContain("inside scripts");
+
+        CompletableFuture<Run> following = CompletableFuture.supplyAsync(
+                () -> spread.apply(source + " --follow --cut-over " + directory.resolve("now")),
+                Thread::startVirtualThread);
+        Path file = directory.resolve("all.jsonl");
+        try (Session target = Servers.bucket("spread")) {
+            Servers.await(() -> target.ask("LLEN", "queue").number() == 1_200);
+            send(redis, "RENAME many1 other; LPOP queue; ZADD scores 7 m1; MOVE many2 3");
+            cutOver(following);
+            assertThat(spread.apply("export --to " + file).out()).isEqualTo("1208 keys exported\n");
+            send(target, "FLUSHDB; FUNCTION FLUSH");
+        }
+        assertThat(spread.apply("import --from " + file).out()).isEqualTo("1208 keys imported\n");
+        assertThat(spread.apply(source + " --verify").out()).isEqualTo("1208 keys compared, no differences\n");
+        assertThat(spread.apply(source + " --check").err()).contains("MOVE was called");
     }
 
     @Test

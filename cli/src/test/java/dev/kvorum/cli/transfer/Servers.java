@@ -7,6 +7,8 @@ import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.resp.Words;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
@@ -64,12 +66,15 @@ final class Servers {
         node.start().await();
         NodeId id = Objects.requireNonNull(node.process().identity()).id();
         var nodes = List.of(new RingNode(id, "n", "z", 1, HOST, new Ports(8080, 6379, 7600, 7601, 9600)));
-        var buckets = Stream.concat(
+        var crossing = new BucketTraits(false, false, BucketTraits.MAX_LEADER_PAIR_BYTES, true);
+        var buckets = Stream.of(
                         Stream.of("default", "first", "second", "resumed", "siblings")
                                 .map(BucketSettings::named),
-                        Stream.of("led", "led-copy", "staged", "redis")
-                                .map(name ->
-                                        name.equals("redis") ? BucketSettings.redis(name) : BucketSettings.led(name)))
+                        Stream.of("led", "led-copy", "staged").map(BucketSettings::led),
+                        Stream.of(
+                                BucketSettings.redis("redis"),
+                                BucketSettings.led("spread").with(crossing.with(CrossSlot.ORDER_BY_CONNECTION))))
+                .flatMap(kind -> kind)
                 .toList();
         node.process()
                 .found(new Bootstrap(
