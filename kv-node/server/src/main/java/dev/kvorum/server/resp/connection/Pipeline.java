@@ -131,9 +131,8 @@ public final class Pipeline {
     /** Like {@link Listening#runAlone}, for a command that must have no effect behind a write that has failed. */
     public void writeAlone(CurrentRing.Bucket bucket, Runnable command) {
         boolean wasBroken = acrossKeys.isBroken(connection.turnNs());
-        long breaks = acrossKeys.breaks();
         connection.listening().runAlone(() -> {
-            if (isInOrder(bucket) && (wasBroken || acrossKeys.breaks() != breaks)) {
+            if (isInOrder(bucket) && (wasBroken || acrossKeys.isBroken(connection.turnNs()))) {
                 connection.listening().end(connection.session().failure(acrossKeys.refusal()));
             } else {
                 command.run();
@@ -293,8 +292,13 @@ public final class Pipeline {
         return new WaitingRead(request, sink, before, told -> turn(request, admitted, told), () -> arrivals);
     }
 
-    void onBytesArrived() {
+    void onBytesParsed(int bytes) {
+        acrossKeys.onParsed(bytes);
+    }
+
+    void onBytesArrived(int bytes) {
         arrivals++;
+        acrossKeys.onReceived(bytes);
         if (!connection.hasInput()) {
             acrossKeys.onPause();
         }

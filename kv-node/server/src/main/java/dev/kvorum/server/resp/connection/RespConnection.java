@@ -244,7 +244,7 @@ public final class RespConnection {
     private void onMessage(Object message) {
         ByteBuf received = (ByteBuf) message;
         events.onDelivered();
-        pipeline.onBytesArrived();
+        pipeline.onBytesArrived(received.readableBytes());
         loop.commandMeter().received(received.readableBytes());
         try {
             if (!ending && !input.append(received)) {
@@ -331,6 +331,7 @@ public final class RespConnection {
         parser.limitTo(admission.isAdmitted() ? RespParser.Stage.ADMITTED : RespParser.Stage.BEFORE_LOGIN);
         RespParser.Step step = parser.next(input.bytes(), input.from(), input.to());
         input.consume(parser.consumed());
+        pipeline.onBytesParsed(parser.consumed());
         switch (step) {
             case NEED_MORE -> {
                 return false;

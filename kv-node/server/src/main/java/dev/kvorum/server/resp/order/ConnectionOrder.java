@@ -49,10 +49,12 @@ public final class ConnectionOrder {
     private Former former = Former.ANSWERED;
     private ErrorCode cause = ErrorCode.OVERLOADED;
     private long added;
-    private long breaks;
+    private long receivedBytes;
+    private long parsedBytes;
+    private long brokenUpToByte = -1;
     private long brokenUpTo;
     private long brokenAtNs;
-    private boolean isBroken;
+    private boolean breaksArrivals;
     private boolean isBeginning;
     private int running;
 
@@ -64,7 +66,7 @@ public final class ConnectionOrder {
     /** The last request that waits, if the next one may travel with it. */
     public KeyOrder.@Nullable Turn last() {
         Waiting last = waiting.peekLast();
-        return last == null || last.place != Place.FIXED || isBroken ? null : last.turn;
+        return last == null || last.place != Place.FIXED || isBroken() ? null : last.turn;
     }
 
     /** Counts a request as begun, unless it has to wait. The caller must then {@link #await} its place. */
@@ -80,7 +82,7 @@ public final class ConnectionOrder {
 
     /** @param entry passes the turn on to the order of its keys */
     public void await(Place place, KeyOrder.Turn turn, Consumer<KeyOrder.Turn> entry) {
-        waiting.add(new Waiting(++added, place, turn, entry, isBroken));
+        waiting.add(new Waiting(++added, place, turn, entry, isBroken()));
         beginDue();
     }
 
@@ -128,25 +130,33 @@ public final class ConnectionOrder {
     /** A write was refused as it arrived, which does not concern those that wait. */
     public void onRefused(ClientReply.Failed failed, long nowNs) {
         cause = failed.code();
-        breaks++;
-        isBroken = true;
+        brokenUpToByte = receivedBytes;
+        breaksArrivals = true;
         brokenAtNs = nowNs;
+    }
+
+    public void onReceived(int bytes) {
+        receivedBytes += bytes;
+    }
+
+    public void onParsed(int bytes) {
+        parsedBytes += bytes;
     }
 
     /** All that the client had sent is taken in. It may know of a failure when it sends more. */
     public void onPause() {
-        isBroken = false;
+        breaksArrivals = false;
     }
 
-    /** Whether a write that arrives now gets the {@link #refusal}. */
+    /** Whether the present command, if it writes, gets the {@link #refusal}. */
     public boolean isBroken(long nowNs) {
-        isBroken = isBroken && nowNs - brokenAtNs < MAX_BROKEN_NS;
-        return isBroken;
+        breaksArrivals = breaksArrivals && nowNs - brokenAtNs < MAX_BROKEN_NS;
+        return isBroken();
     }
 
-    /** How often the order has been broken. */
-    public long breaks() {
-        return breaks;
+    /** A command that was received before the failure may stay unparsed for any time, as behind {@code WAIT}. */
+    private boolean isBroken() {
+        return breaksArrivals || parsedBytes <= brokenUpToByte;
     }
 
     public ClientReply.Failed refusal() {
