@@ -317,14 +317,16 @@ class KvorumClientIT {
         KeyState unknown = new KeyState(changed, Optional.of(one), "", 0);
         Transaction both = Transaction.empty().get(read).put(changed, one).get(changed);
         assertThat(cross.commit(both).await())
-                .containsExactly(new KeyState(read, Optional.of(one), before.etag(), before.revision()), unknown, unknown);
+                .containsExactly(
+                        new KeyState(read, Optional.of(one), before.etag(), before.revision()), unknown, unknown);
 
         Transaction deleting = Transaction.empty().delete(read);
         assertRefused(
                 cross.commit(deleting.put(changed, one, WriteOptions.defaults().ifAbsent())), "precondition_failed");
         assertScanFinds(cross.plain(), "*", List.of(read, changed));
         String etag = cross.get("b").await().orElseThrow().etag();
-        cross.commit(deleting.delete(changed, WriteOptions.defaults().ifMatch(etag))).await();
+        cross.commit(deleting.delete(changed, WriteOptions.defaults().ifMatch(etag)))
+                .await();
         assertThat(all(List.of(read, changed), cross.plain()::exists)).containsOnly(false);
     }
 

@@ -215,7 +215,7 @@ final class Cell {
     void moveTo(Cell target) {
         if (target.key.slot() == key.slot()) {
             giveTo(target, isCollection() ? opened() : null);
-        target.expiring = expiring;
+            target.expiring = expiring;
         } else {
             copyTo(target);
         }
@@ -228,7 +228,8 @@ final class Cell {
                     + sizeBytes() + ": use RENAME, or scan it and write it in parts");
         }
         ChunkedString chunked = chunked();
-        byte[] links = chunked == null ? null : chunked.copy(pages(), target.pages()).toValue();
+        byte[] links =
+                chunked == null ? null : chunked.copy(pages(), target.pages()).toValue();
         giveTo(target, isCollection() ? opened().copy(target.pages()) : null);
         target.expiring = expiring == null ? null : expiring.copy(target.pages());
         if (links != null) {

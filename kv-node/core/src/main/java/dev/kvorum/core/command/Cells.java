@@ -41,7 +41,7 @@ final class Cells {
 
     final BucketSettings bucket;
     final Bounds bounds;
-    
+
     /** Those of the first key's slot. */
     final DraftPages pages;
 
@@ -163,7 +163,8 @@ final class Cells {
             throw new CommandError(error);
         }
         Key key = selected.beside(name);
-        boolean isInReach = bucket.isLed() ? key.slot() == first.slot() || draft.keys.span() != null : key.equals(first);
+        boolean isInReach =
+                bucket.isLed() ? key.slot() == first.slot() || draft.keys.span() != null : key.equals(first);
         if (key.isHidden() || !isInReach) {
             throw new ProgramAborted(Programs.CROSS_SLOT);
         }
@@ -213,8 +214,6 @@ final class Cells {
     boolean hasGuessed() {
         return hasGuessed;
     }
-
-    
 
     void beginCommand() {
         commandSteps = 0;

@@ -199,7 +199,10 @@ public final class Draft {
     private boolean holds(Watched watched, long horizonMs) {
         Key key = watched.key();
         Span span = keys.span();
-        return watched.isUnchanged(keys.object(key), nowMs, span == null ? horizonMs : span.horizonMs().applyAsLong(key))
+        return watched.isUnchanged(
+                        keys.object(key),
+                        nowMs,
+                        span == null ? horizonMs : span.horizonMs().applyAsLong(key))
                 && !(hasExpiredFields(key) && keyspace(key).hasExpiredSince(key, watched.sinceMs()));
     }
 

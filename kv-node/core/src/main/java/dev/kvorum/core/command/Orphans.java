@@ -118,7 +118,7 @@ public final class Orphans {
                     changed,
                     keys);
         }
-        }
+    }
 
     private static void list(
             List<PageId> orphans, int firstNumber, long dueMs, Map<Key, KvObject> changed, LeaderKeys keys) {

@@ -66,12 +66,16 @@ public final class Programs {
      * @param shownUpTo no answer has named a chunk that was made after this time, so such a chunk may change in place
      * @param span null if the run must stay in the slot of its first key
      */
-    public record Times(long revision, long decidedHlc, long horizonMs, long shownUpTo, @Nullable Span span) {
+    public record Times(
+            long revision,
+            long decidedHlc,
+            long horizonMs,
+            long shownUpTo,
+            @Nullable Span span) {
 
         public Times(long revision, long decidedHlc, long horizonMs, long shownUpTo) {
             this(revision, decidedHlc, horizonMs, shownUpTo, null);
         }
-
 
         /** For a run that changes no chunk of an earlier run in place. */
         public Times(long revision, long decidedHlc, long horizonMs) {
@@ -106,8 +110,9 @@ public final class Programs {
 
     private static Run runWithin(
             ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times, Host host, Effort effort) {
-        Failed refusal =
-                isProgram(request.operation()) ? refusal(request.key(), request.operation(), effort.bounds, times.span() != null) : null;
+        Failed refusal = isProgram(request.operation())
+                ? refusal(request.key(), request.operation(), effort.bounds, times.span() != null)
+                : null;
         if (refusal != null) {
             return unchanged(refusal.equals(CROSS_SLOT) ? refusal : effort.passed(refusal));
         }
@@ -191,8 +196,10 @@ public final class Programs {
     /** Whether the operation names a key outside this slot. */
     public static boolean leaves(int slot, Operation operation) {
         if (operation instanceof Operation.Program program) {
-            return program.steps().stream().anyMatch(step -> step.key().slot() != slot || leaves(slot, step.operation()))
-                    || program.watched().stream().anyMatch(watched -> watched.key().slot() != slot);
+            return program.steps().stream()
+                            .anyMatch(step -> step.key().slot() != slot || leaves(slot, step.operation()))
+                    || program.watched().stream()
+                            .anyMatch(watched -> watched.key().slot() != slot);
         }
         for (Key key : operation instanceof Operation.Call call ? call.keys() : List.<Key>of()) {
             if (key.slot() != slot) {

@@ -25,7 +25,8 @@ final class Attempt {
             Failed.notApplied(ErrorCode.OVERLOADED, "a backup has paused the transactions across slots: try again");
 
     /** Another attempt would fail in the same way. */
-    private static final List<ErrorCode> LASTING = List.of(ErrorCode.STORAGE_FULL, ErrorCode.BUCKET_FULL, ErrorCode.POSSIBLE_LOSS, ErrorCode.VALUE_TOO_LARGE);
+    private static final List<ErrorCode> LASTING =
+            List.of(ErrorCode.STORAGE_FULL, ErrorCode.BUCKET_FULL, ErrorCode.POSSIBLE_LOSS, ErrorCode.VALUE_TOO_LARGE);
 
     private static final int ANSWER_MS = 2_000;
 
@@ -150,7 +151,8 @@ final class Attempt {
 
     /** The reply is dropped if the attempt was aborted meanwhile. */
     void ask(LockedKeys.Part part, TransactionMessage message, Consumer<ClientReply> then) {
-        int timeoutMs = convoy.needsTime() && message instanceof TransactionMessage.Prepare ? Convoy.LONG_STEP_MS : ANSWER_MS;
+        int timeoutMs =
+                convoy.needsTime() && message instanceof TransactionMessage.Prepare ? Convoy.LONG_STEP_MS : ANSWER_MS;
         leader.ask(convoy.first, part.slots.first(), message, timeoutMs, reply -> {
             if (!isAborted) {
                 then.accept(reply);
@@ -166,18 +168,16 @@ final class Attempt {
             if (LASTING.contains(code)) {
                 convoy.fail(why);
             } else if (code == ErrorCode.OVERLOADED) {
- convoy.pause(why);
- } else {
- convoy.onUnavailable(why);
- }
+                convoy.pause(why);
+            } else {
+                convoy.onUnavailable(why);
+            }
         } else if (reply instanceof ClientReply.Participated it && it.answer() == Status.CLOSED) {
             convoy.pause(CLOSED);
         } else {
             convoy.restart();
         }
     }
-
-    
 
     /** A participant that misses the message asks. */
     void abort() {

@@ -73,8 +73,6 @@ final class Convoy {
         this.sharesLocks = members.getFirst().call.request().operation().onlyReads();
     }
 
-    
-
     /** Whether it is a long one, or waits for one. */
     boolean needsTime() {
         return here.nowMs() < Math.max(longUntilMs, behindLongUntilMs);

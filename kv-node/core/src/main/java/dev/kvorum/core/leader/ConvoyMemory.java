@@ -27,7 +27,8 @@ final class ConvoyMemory {
         release(convoy);
         var oldest = held.firstEntry();
         boolean fits = oldest.getKey().equals(convoy)
-                || bytes - oldest.getValue() + wantedBytes <= here.charges.memory().programBytes() / PART_OF_PROGRAM;
+                || bytes - oldest.getValue() + wantedBytes
+                        <= here.charges.memory().programBytes() / PART_OF_PROGRAM;
         if (fits) {
             held.put(convoy, wantedBytes);
             bytes += wantedBytes;

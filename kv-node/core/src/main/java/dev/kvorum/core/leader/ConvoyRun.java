@@ -86,7 +86,8 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     /** Whether the results count, now that the missing keys are locked (rule T3). */
     boolean hasGuessedRight() {
         return results.size() == members.size()
-                && missing.stream().allMatch(key -> Objects.requireNonNull(locked.get(key)).newest(0) == null);
+                && missing.stream()
+                        .allMatch(key -> Objects.requireNonNull(locked.get(key)).newest(0) == null);
     }
 
     @Override

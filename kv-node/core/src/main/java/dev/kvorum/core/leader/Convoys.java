@@ -175,8 +175,8 @@ final class Convoys {
 
     void resume() {
         for (int left = waitingForRoom.size(); left > 0; left--) {
- waitingForRoom.remove().goOn();
- }
+            waitingForRoom.remove().goOn();
+        }
         while (!free.isEmpty()) {
             beginNext(free.remove());
         }
@@ -198,7 +198,7 @@ final class Convoys {
             queue.removeIf(LeaderRequest::isAnswered);
         });
         if (!free.isEmpty() || waitsForRoom()) {
- leader.becomeDue();
+            leader.becomeDue();
         }
     }
 

@@ -99,7 +99,12 @@ final class Decisions {
         for (int slot : decision.slots) {
             int shard = here.ring().shardOf(slot);
             if (decision.asked.add(shard)) {
-                leader.ask(decision.key, slot, new Commit(decision.attempt), COMMIT_MS, reply -> onReply(decision, shard, reply));
+                leader.ask(
+                        decision.key,
+                        slot,
+                        new Commit(decision.attempt),
+                        COMMIT_MS,
+                        reply -> onReply(decision, shard, reply));
             }
         }
     }

@@ -158,7 +158,10 @@ final class HeldKeys {
      * in vain if the values prove too large for the memory that is free.
      */
     void holdMore(LeaderRequest job) {
-        while (job.asked < job.lacking.size() && 2 * job.missing < FIRST_LOADS + job.keys.size() && !job.isAnswered() && !job.hasLoadedEnough()) {
+        while (job.asked < job.lacking.size()
+                && 2 * job.missing < FIRST_LOADS + job.keys.size()
+                && !job.isAnswered()
+                && !job.hasLoadedEnough()) {
             hold(job, job.lacking.get(job.asked++));
         }
     }

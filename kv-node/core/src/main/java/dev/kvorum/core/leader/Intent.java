@@ -28,7 +28,8 @@ record Intent(AttemptId attempt, Map<Key, KvObject> changes, List<StoredObject> 
     }
 
     Key key() {
-        return JournalRecords.key(JournalRecords.INTENT, changes.keySet().iterator().next(), attempt);
+        return JournalRecords.key(
+                JournalRecords.INTENT, changes.keySet().iterator().next(), attempt);
     }
 
     /** Null unless the changes are staged. */

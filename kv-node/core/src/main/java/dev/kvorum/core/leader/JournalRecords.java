@@ -54,7 +54,10 @@ public final class JournalRecords {
     /** The name is the kind in one byte, the lower seven bytes of the attempt's number, and its session. */
     static Key key(int kind, Key inSlot, AttemptId attempt) {
         long first = ((long) kind << 56) | ((attempt.number() << 8) >>> 8);
-        return inSlot.hidden(new WireWriter(NAME_BYTES).putLong(first).putLong(attempt.session()).toBytes());
+        return inSlot.hidden(new WireWriter(NAME_BYTES)
+                .putLong(first)
+                .putLong(attempt.session())
+                .toBytes());
     }
 
     /** A deletion has done its work once the journal is whole. */

@@ -48,7 +48,7 @@ final class KeyLocks {
         final long ageMs;
         final long number;
         final int ordinal;
- final long id = here.nextId();
+        final long id = here.nextId();
         final long sinceMs = here.nowMs();
         long wokenMs = Long.MAX_VALUE;
 
@@ -64,7 +64,10 @@ final class KeyLocks {
         }
 
         boolean isOver() {
-            return job.isAnswered() || job.reply != null || (ordinal < job.lockWaits && ordinal < KEEPS_PLACE_FROM) || wokenMs <= here.nowMs() - TURN_MS;
+            return job.isAnswered()
+                    || job.reply != null
+                    || (ordinal < job.lockWaits && ordinal < KEEPS_PLACE_FROM)
+                    || wokenMs <= here.nowMs() - TURN_MS;
         }
     }
 
@@ -100,7 +103,9 @@ final class KeyLocks {
     private List<Branch> holdersOf(Key key) {
         List<Branch> ofKey = holders.getOrDefault(key, List.of());
         List<Branch> ofSlot = wholeSlots == 0 ? null : holders.get(wholeSlotOf(key));
-        return ofSlot == null ? ofKey : Stream.concat(ofSlot.stream(), ofKey.stream()).toList();
+        return ofSlot == null
+                ? ofKey
+                : Stream.concat(ofSlot.stream(), ofKey.stream()).toList();
     }
 
     // ---- requests that stay in their slot
@@ -117,7 +122,12 @@ final class KeyLocks {
     /** One of the keys that must not be changed yet, if any. */
     @Nullable
     Key anyLocked(Collection<Key> keys) {
-        return holders.isEmpty() ? null : keys.stream().filter(key -> !holdersOf(key).isEmpty()).findFirst().orElse(null);
+        return holders.isEmpty()
+                ? null
+                : keys.stream()
+                        .filter(key -> !holdersOf(key).isEmpty())
+                        .findFirst()
+                        .orElse(null);
     }
 
     /** Runs the request again when the key is free. */
@@ -132,7 +142,8 @@ final class KeyLocks {
         Key first = job.call.request().key();
         long ageMs = job.ageMs(here);
         List<Branch> inSlot = holders.entrySet().stream()
-                .filter(lock -> lock.getKey().slot() == first.slot() && lock.getKey().baseBucket() == first.baseBucket())
+                .filter(lock ->
+                        lock.getKey().slot() == first.slot() && lock.getKey().baseBucket() == first.baseBucket())
                 .flatMap(lock -> lock.getValue().stream())
                 .toList();
         wound(inSlot, ageMs, Long.MAX_VALUE);
@@ -151,7 +162,8 @@ final class KeyLocks {
             return true;
         }
         TreeSet<Waiter> queue = queues.get(key);
-        boolean isBehind = queue != null && !queue.isEmpty() && branch.isYoungerThan(queue.first().ageMs, queue.first().number);
+        boolean isBehind =
+                queue != null && !queue.isEmpty() && branch.isYoungerThan(queue.first().ageMs, queue.first().number);
         if (isBehind || !isFree(key, branch)) {
             wound(holdersOf(key), branch.ageMs, branch.attempt.number());
             if (isBehind || !isFree(key, branch)) {

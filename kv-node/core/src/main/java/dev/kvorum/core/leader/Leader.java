@@ -317,15 +317,16 @@ final class Leader {
     }
 
     boolean hasDisk(DiskUse use) {
- return use == DiskUse.READS || hasDisk(() -> use == DiskUse.SHRINKS);
- }
+        return use == DiskUse.READS || hasDisk(() -> use == DiskUse.SHRINKS);
+    }
 
- private boolean hasDisk(BooleanSupplier shrinks) {
+    private boolean hasDisk(BooleanSupplier shrinks) {
         return !majority.lacksRoom() || (!here.disks.isExhausted() && shrinks.getAsBoolean());
     }
 
     Failed storageFull() {
-        return Failed.notApplied(ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full");
+        return Failed.notApplied(
+                ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full");
     }
 
     /** Puts the changes into the next round. {@code before} knows the former objects of keys that are not held. */
@@ -373,7 +374,7 @@ final class Leader {
                 records.onDecided(change.stored, round);
             } else {
                 changed.add(change.stored);
-            publishing.publish(change, round);
+                publishing.publish(change, round);
             }
         }
         round.staged.forEach(changed::addAll);
@@ -433,10 +434,10 @@ final class Leader {
     void resume(Map<NodeId, List<ShardTerm>> questions) {
         if (serves()) {
             // Transactions get the room first, because they hold locks in other shards.
- participant.resume();
- convoys.resume();
- runQueued();
- longRuns.resume();
+            participant.resume();
+            convoys.resume();
+            runQueued();
+            longRuns.resume();
             locks.resume();
             publishing.beginMore();
             adopted.loadMore();

@@ -1,8 +1,6 @@
 package dev.kvorum.core.leader;
 
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.TransactionAnswer;
 import dev.kvorum.core.request.TransactionAnswer.Locked;
 import dev.kvorum.core.request.TransactionAnswer.Status;
@@ -33,7 +31,6 @@ final class LockedKeys {
     private static final int KEY_BYTES = 128;
 
     private static final int SHARD_BYTES = 512;
-    
 
     /** The attempt's part in one shard. */
     static final class Part {
@@ -111,7 +108,7 @@ final class LockedKeys {
     }
 
     private void askMore() {
-        while (!toAsk.isEmpty() && awaited < MAX_REQUESTS ) {
+        while (!toAsk.isEmpty() && awaited < MAX_REQUESTS) {
             Part part = toAsk.remove();
             List<Key> keys = List.copyOf(part.wanted.subList(0, Math.min(part.wanted.size(), MAX_KEYS_OF_REQUEST)));
             var lock = new Lock(attempt.id, part.slots, part.stamp, convoy.ageMs, convoy.sharesLocks, keys);

@@ -1,9 +1,7 @@
 package dev.kvorum.core.leader;
 
-import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.Effort;
-import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.command.Spill;
@@ -11,14 +9,11 @@ import dev.kvorum.core.command.StoredKeys;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.WorkerTask;
 import dev.kvorum.core.redis.CursorKeys;
-import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Notice;
-import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collections;
@@ -27,7 +22,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

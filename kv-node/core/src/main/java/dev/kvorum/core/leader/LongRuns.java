@@ -155,7 +155,9 @@ final class LongRuns {
     boolean keepsSlotFrom(Key key, long ageMs) {
         Lock lock = locks.isEmpty() ? null : locks.get(SlotOfBucket.of(key));
         return lock != null
-                && (lock.publication != null || lock.run != null || (lock.owner != null && lock.owner.ageMs(here) < ageMs));
+                && (lock.publication != null
+                        || lock.run != null
+                        || (lock.owner != null && lock.owner.ageMs(here) < ageMs));
     }
 
     private boolean park(Lock lock, LeaderRequest job) {

@@ -66,7 +66,8 @@ final class Participant {
     /** Whether any intents of this round or an earlier one are left. */
     boolean hasIntentsUpTo(long round) {
         return !branches.isEmpty()
-                && branches.values().stream().anyMatch(branch -> !branch.intents.isEmpty() && branch.preparedRound <= round);
+                && branches.values().stream()
+                        .anyMatch(branch -> !branch.intents.isEmpty() && branch.preparedRound <= round);
     }
 
     /** Rule T14. */
@@ -154,7 +155,7 @@ final class Participant {
         }
         branch.shownRound = Math.max(branch.shownRound, job.round);
         if (!branch.isShared && leader.shared.pinnedBytes + job.keyBytes() <= MAX_PINNED_BYTES) {
- leader.shared.pinnedBytes += job.keyBytes();
+            leader.shared.pinnedBytes += job.keyBytes();
             branch.pinnedBytes += job.keyBytes();
             branch.pinned.addAll(job.keys);
             job.keys.clear();
@@ -177,7 +178,8 @@ final class Participant {
         leader.rounds.follow(prepare.time());
         leader.locks.release(
                 branch,
-                key -> !prepare.changes().containsKey(key) && !(prepare.keepsOwnSlot() && key.slot() == branch.attempt.slot()));
+                key -> !prepare.changes().containsKey(key)
+                        && !(prepare.keepsOwnSlot() && key.slot() == branch.attempt.slot()));
         if (prepare.changes().isEmpty()) {
             endIfEmpty(branch);
             confirm(job, branch.shownRound, new Done(leader.slots));
@@ -262,7 +264,8 @@ final class Participant {
         change(intent.changes(), revision);
         StoredObject commit = intent.commitRecord();
         if (commit != null) {
-            leader.rounds.addStaged(intent.staged().stream().map(stored -> at(revision, stored)).toList());
+            leader.rounds.addStaged(
+                    intent.staged().stream().map(stored -> at(revision, stored)).toList());
             leader.longRuns.close(at(revision, commit));
         }
     }
@@ -314,7 +317,7 @@ final class Participant {
             leader.records.delete(intent.key());
             changedRound = leader.rounds.want();
         }
- uncount(branch);
+        uncount(branch);
         leader.locks.release(branch, _ -> true);
         branch.pinned.forEach(leader.keys::unpin);
     }
@@ -348,7 +351,12 @@ final class Participant {
                 abort(branch);
             } else if (branch.heardMs <= here.nowMs() - (isUrgent ? ASK_SOON_MS : ASK_MS)) {
                 branch.heardMs = Long.MAX_VALUE;
-                leader.ask(branch.inBucket, branch.attempt.slot(), new Ask(branch.attempt), ASK_MS, reply -> onHeard(branch, reply));
+                leader.ask(
+                        branch.inBucket,
+                        branch.attempt.slot(),
+                        new Ask(branch.attempt),
+                        ASK_MS,
+                        reply -> onHeard(branch, reply));
             }
         }
     }

@@ -29,7 +29,8 @@ final class Preparation {
     private static final int MAX_UNSTAGED_BYTES = 4 << 20;
 
     private static final Failed TOO_MANY = Failed.notApplied(
-            ErrorCode.OVERLOADED, "too many transactions across slots are waiting for their commit: send fewer at once");
+            ErrorCode.OVERLOADED,
+            "too many transactions across slots are waiting for their commit: send fewer at once");
 
     final LeaderRequest job;
     private final Leader leader;
@@ -46,9 +47,12 @@ final class Preparation {
         this.branch = branch;
         this.use = prepare.use();
         long journalBytes = leader.rounds.room.recordBytes();
-        for (Map<Key, KvObject> ofSlot : Changes.grouped(prepare.changes(), Key::slot).values()) {
+        for (Map<Key, KvObject> ofSlot :
+                Changes.grouped(prepare.changes(), Key::slot).values()) {
             long bytes = Changes.sizeBytes(ofSlot);
-            if (bytes <= SMALL_BYTES || (journalBytes + unstagedBytes + bytes <= MAX_JOURNAL_BYTES && leader.rounds.room.hasFewRecords())) {
+            if (bytes <= SMALL_BYTES
+                    || (journalBytes + unstagedBytes + bytes <= MAX_JOURNAL_BYTES
+                            && leader.rounds.room.hasFewRecords())) {
                 intents.add(new Intent(branch.attempt, ofSlot, List.of()));
                 unstagedBytes += bytes;
             } else {
@@ -62,8 +66,8 @@ final class Preparation {
         if (branch.hasEnded) {
             job.answerAtOnce(Status.ABORTED);
         } else if (unstagedBytes > MAX_UNSTAGED_BYTES) {
- job.call.answer(Attempt.tooLarge("change in the small values of each shard", MAX_UNSTAGED_BYTES));
- } else if (leader.closings.isClosed()) {
+            job.call.answer(Attempt.tooLarge("change in the small values of each shard", MAX_UNSTAGED_BYTES));
+        } else if (leader.closings.isClosed()) {
             job.answerAtOnce(Status.CLOSED);
         } else if (!leader.hasDisk(use)) {
             job.call.answer(leader.storageFull());

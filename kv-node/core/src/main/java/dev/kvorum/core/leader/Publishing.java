@@ -220,7 +220,11 @@ final class Publishing implements Leading.Publisher {
 
     /** The decided round whose publication a flush awaits; otherwise 0. */
     long awaitedRound() {
-        return flushes.stream().mapToLong(flush -> flush.round).filter(round -> round <= leader.rounds.decided()).max().orElse(0);
+        return flushes.stream()
+                .mapToLong(flush -> flush.round)
+                .filter(round -> round <= leader.rounds.decided())
+                .max()
+                .orElse(0);
     }
 
     /** Rule 10. */

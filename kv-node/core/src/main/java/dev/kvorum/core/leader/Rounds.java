@@ -52,7 +52,7 @@ final class Rounds {
     private long decided;
     private long decidedTime;
     private long time;
-    
+
     /** The time without what {@link #follow} has added. */
     private long ownTime;
 

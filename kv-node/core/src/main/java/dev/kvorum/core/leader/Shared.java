@@ -91,7 +91,8 @@ final class Shared {
         var levels = new Levels(majority, majority, Durability.FSYNC, 1);
         long id = here.nextId();
         requests.put(id, then);
-        here.emit(new ReplicationEffect.Request(id, new ClientRequest(inSlot, new Operation.Participate(message), levels, null, 0, timeoutMs)));
+        here.emit(new ReplicationEffect.Request(
+                id, new ClientRequest(inSlot, new Operation.Participate(message), levels, null, 0, timeoutMs)));
     }
 
     void onWorker(WorkerTask task, Runnable then) {

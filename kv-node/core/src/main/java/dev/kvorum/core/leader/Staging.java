@@ -48,7 +48,12 @@ final class Staging {
     private record Cut(List<byte[]> chunks, boolean isLast) {}
 
     /** @param later the key, if any, whose object goes into the round of the commit record instead */
-    Staging(Leader leader, Key inSlot, Map<Key, KvObject> changed, @Nullable SpilledPages spilled, @Nullable Key later) {
+    Staging(
+            Leader leader,
+            Key inSlot,
+            Map<Key, KvObject> changed,
+            @Nullable SpilledPages spilled,
+            @Nullable Key later) {
         this.leader = leader;
         this.name = leader.rounds.nextTime();
         this.anchor = Orphans.anchor(inSlot, name);

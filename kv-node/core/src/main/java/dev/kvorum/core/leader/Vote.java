@@ -42,7 +42,8 @@ final class Vote {
         this.run = run;
         // A script that only publishes needs a completion record too.
         this.needsRound = !run.changes.isEmpty()
-                || run.results.stream().anyMatch(result -> !result.reply().notices().isEmpty());
+                || run.results.stream()
+                        .anyMatch(result -> !result.reply().notices().isEmpty());
         run.changes.forEach((key, object) -> (key.slot() == attempt.id.slot() ? own : prepared).put(key, object));
     }
 
@@ -106,9 +107,9 @@ final class Vote {
             convoy.fail(leader.storageFull());
         } else if (leader.rounds.room.hasRoom() && leader.adopted.isEmpty()) {
             commit();
- } else {
- leader.convoys.awaitRoom(this);
- }
+        } else {
+            leader.convoys.awaitRoom(this);
+        }
     }
 
     /** Rule T4. */
@@ -117,7 +118,10 @@ final class Vote {
             leader.participant.commitOwnSlot(kept, own);
         }
         if (!prepared.isEmpty()) {
-            leader.decisions.commit(attempt.id, convoy.first, prepared.keySet().stream().map(Key::slot).distinct().toList());
+            leader.decisions.commit(
+                    attempt.id,
+                    convoy.first,
+                    prepared.keySet().stream().map(Key::slot).distinct().toList());
         }
         convoy.onVoted(run, attempt.keys.slots.size());
         for (LeaderRequest job : convoy.members) {

@@ -162,7 +162,9 @@ public sealed interface ClientReply {
             case Answered it -> Answer.heapBytes(it.answer);
             case Participated it ->
                 it.answer instanceof TransactionAnswer.Locked locked
-                        ? locked.objects().stream().mapToLong(KvObject::heapBytes).sum()
+                        ? locked.objects().stream()
+                                .mapToLong(KvObject::heapBytes)
+                                .sum()
                         : 0;
             case Failed _ -> 0;
         };

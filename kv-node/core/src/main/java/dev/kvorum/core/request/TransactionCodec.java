@@ -55,9 +55,21 @@ final class TransactionCodec {
         int tag = in.getByte();
         return switch (tag) {
             case LOCK ->
-                new Lock(attempt, SlotRange.read(in), in.getLong(), in.getLong(), in.getByte() != 0, Bootstrap.readList(in, 2, Key::read));
+                new Lock(
+                        attempt,
+                        SlotRange.read(in),
+                        in.getLong(),
+                        in.getLong(),
+                        in.getByte() != 0,
+                        Bootstrap.readList(in, 2, Key::read));
             case PREPARE ->
-                new Prepare(attempt, in.getLong(), in.getLong(), in.getEnum(DiskUse.values()), in.getByte() != 0, Changes.read(in));
+                new Prepare(
+                        attempt,
+                        in.getLong(),
+                        in.getLong(),
+                        in.getEnum(DiskUse.values()),
+                        in.getByte() != 0,
+                        Changes.read(in));
             case COMMIT -> new Commit(attempt);
             case ABORT -> new Abort(attempt);
             case ASK -> new Ask(attempt);
@@ -68,7 +80,10 @@ final class TransactionCodec {
     static WireWriter write(TransactionAnswer answer, WireWriter out) {
         switch (answer) {
             case Locked locked -> {
-                out.putByte(LOCKED).putLong(locked.stamp()).putLong(locked.time()).putLong(locked.horizonMs());
+                out.putByte(LOCKED)
+                        .putLong(locked.stamp())
+                        .putLong(locked.time())
+                        .putLong(locked.horizonMs());
                 out.putVar(locked.objects().size());
                 locked.objects().forEach(object -> out.putBytes(object.encode()));
             }
@@ -81,7 +96,8 @@ final class TransactionCodec {
     static TransactionAnswer readAnswer(WireReader in) {
         int tag = in.getByte();
         return switch (tag) {
-            case LOCKED -> new Locked(in.getLong(), in.getLong(), in.getLong(), Bootstrap.readList(in, 1, Changes::readObject));
+            case LOCKED ->
+                new Locked(in.getLong(), in.getLong(), in.getLong(), Bootstrap.readList(in, 1, Changes::readObject));
             case DONE -> new Done(SlotRange.read(in));
             case STATUS -> in.getEnum(Status.values());
             default -> throw new MalformedException("transaction answer " + tag);

@@ -30,7 +30,8 @@ public sealed interface TransactionMessage {
      * @param slots those of the shard, as the coordinator knows it
      * @param stamp that of the attempt's earlier locks in this shard; 0 if there are none
      */
-    record Lock(AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys) implements TransactionMessage {
+    record Lock(AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys)
+            implements TransactionMessage {
 
         @Override
         public long sizeBytes() {

@@ -338,7 +338,8 @@ final class ThreeLanes {
     List<PageId> strayPages(int node) {
         Set<Key> pages = new HashSet<>();
         ArrayDeque<Key> linked = new ArrayDeque<>();
-        Consumer<Key> follow = key -> Orphans.linksOf(disks.get(node).read(key)).forEach(id -> linked.add(key.hidden(id.name())));
+        Consumer<Key> follow =
+                key -> Orphans.linksOf(disks.get(node).read(key)).forEach(id -> linked.add(key.hidden(id.name())));
         disks.get(node).objects.forEach((key, object) -> {
             if (!key.isHidden()) {
                 follow.accept(key);
@@ -355,7 +356,9 @@ final class ThreeLanes {
             }
         }
         strays.addAll(pages);
-        return strays.stream().map(page -> Objects.requireNonNull(PageId.named(page.bytes()))).toList();
+        return strays.stream()
+                .map(page -> Objects.requireNonNull(PageId.named(page.bytes())))
+                .toList();
     }
 
     /** Answers a scan of this node's disk with a single page. */
@@ -400,7 +403,8 @@ final class ThreeLanes {
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) ->
                 send(new Sent(node, to.low(), message));
             case ReplicationEffect.Request request -> pass(node, request);
-            case ReplicationEffect.Reply(long id, ClientReply reply) when id < 0 -> tell(node, new ReplicationInput.Replied(-id, reply));
+            case ReplicationEffect.Reply(long id, ClientReply reply)
+            when id < 0 -> tell(node, new ReplicationInput.Replied(-id, reply));
             case ReplicationEffect.Reply(long id, ClientReply reply) -> replies.put(id, reply);
             case ReplicationEffect.Resume(long id) -> tell(node, new ReplicationInput.Resumed(id));
             case ReplicationEffect.Load(long id, Key key) -> {

@@ -24,7 +24,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The keys a, b and c lie in three different shards. */
 class TransactionsTest {
 
-    private static final int SHARD_OF_B = ThreeLanes.ring(ThreeLanes.LED, 1, 0).ring().shardOf(ThreeLanes.key("b").slot());
+    private static final int SHARD_OF_B = ThreeLanes.ring(ThreeLanes.LED, 1, 0)
+            .ring()
+            .shardOf(ThreeLanes.key("b").slot());
 
     private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED.with(
             new BucketTraits(false, false, BucketTraits.MAX_PIECE_BYTES, false).with(CrossSlot.ORDER_BY_CONNECTION)));
@@ -43,7 +45,8 @@ class TransactionsTest {
 
     private static String text(Answer answer) {
         return switch (answer) {
-            case Answer.Array(List<Answer> all) -> all.stream().map(TransactionsTest::text).collect(Collectors.joining(" "));
+            case Answer.Array(List<Answer> all) ->
+                all.stream().map(TransactionsTest::text).collect(Collectors.joining(" "));
             case Answer.Bulk(byte[] bytes) -> new String(bytes, StandardCharsets.UTF_8);
             case Answer.Int(long number) -> Long.toString(number);
             default -> answer.equals(Answer.OK) ? "OK" : answer.equals(Answer.NIL) ? "nil" : answer.toString();
@@ -55,7 +58,9 @@ class TransactionsTest {
     }
 
     private static String repeated(int count, String pattern) {
-        return IntStream.range(0, count).mapToObj(number -> pattern.replace("#", "" + number)).collect(Collectors.joining());
+        return IntStream.range(0, count)
+                .mapToObj(number -> pattern.replace("#", "" + number))
+                .collect(Collectors.joining());
     }
 
     private void deliver() {
@@ -106,7 +111,9 @@ class TransactionsTest {
     void aRequestThatWaitsTooLongForALockIsRefusedWithoutEffect() {
         nodes.withholds = TransactionMessage.Commit.class::isInstance;
         call("MSET a 1 b 2");
-        assertThat(List.of(submit("SET b 3"), submit("MSET c 4 b 4"))).map(nodes::reply).containsOnly(KeyLocks.LOCKED);
+        assertThat(List.of(submit("SET b 3"), submit("MSET c 4 b 4")))
+                .map(nodes::reply)
+                .containsOnly(KeyLocks.LOCKED);
         deliver();
         assertThat(call("MGET a b c")).isEqualTo("1 2 nil");
     }
@@ -126,7 +133,8 @@ class TransactionsTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2_000_000})
     void anAttemptWithoutADecisionLeavesNothingAndIsRepeated(int bytes) {
-        nodes.withholds = message -> message instanceof TransactionMessage.Prepare && message.keys().contains(ThreeLanes.key("c"));
+        nodes.withholds = message ->
+                message instanceof TransactionMessage.Prepare && message.keys().contains(ThreeLanes.key("c"));
         long write = submit("MSETNX a 1 c 3 b " + "y".repeat(bytes));
         nodes.run(100);
         assertThat(nodes.leaders(0).transactionCounts().intents()).isOne();
@@ -205,7 +213,9 @@ class TransactionsTest {
                 return false;
             }
         });
-        List<Long> reads = IntStream.range(0, 100).mapToObj(_ -> submit("EXISTS" + repeated(20, " key#"))).toList();
+        List<Long> reads = IntStream.range(0, 100)
+                .mapToObj(_ -> submit("EXISTS" + repeated(20, " key#")))
+                .toList();
         assertThat(reads).map(this::answer).containsOnly("20");
     }
 
@@ -213,7 +223,8 @@ class TransactionsTest {
     void aClosedShardDrainsAndHoldsBackOnlyWritesAcrossSlots() {
         nodes.withholds = TransactionMessage.Commit.class::isInstance;
         call("MSET a 1 b 1");
-        Leading.Closing closing = Objects.requireNonNull(nodes.leaders(0).publisher(SHARD_OF_B)).close(1_000);
+        Leading.Closing closing =
+                Objects.requireNonNull(nodes.leaders(0).publisher(SHARD_OF_B)).close(1_000);
         assertThat(closing.isDrained()).isFalse();
         deliver();
         List<Long> writes = List.of(submit("MSET a 2 b 2"), submit("MSET b 2 c 2"));

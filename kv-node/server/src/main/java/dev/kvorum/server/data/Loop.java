@@ -420,7 +420,10 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     public void perform(ReplicationEffect effect) {
         switch (effect) {
             case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
-            case ReplicationEffect.Reply _, ReplicationEffect.Prolonged _, ReplicationEffect.Request _, ReplicationEffect.Overwritten _ -> {}
+            case ReplicationEffect.Reply _,
+                    ReplicationEffect.Prolonged _,
+                    ReplicationEffect.Request _,
+                    ReplicationEffect.Overwritten _ -> {}
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store write -> store().submit(write);
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);

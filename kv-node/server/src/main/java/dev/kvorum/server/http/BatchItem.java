@@ -90,7 +90,8 @@ record BatchItem(Target target, Operation operation, Options options) {
                 version(target.context(unmet.object(), unmet.nowHlcMs()), Target.etag(unmet), reply, json);
             }
             case ClientReply.Failed failed -> Problem.of(failed).addTo(json);
-            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Participated _ -> throw new IllegalArgumentException("no answer for a key");
+            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Participated _ ->
+                throw new IllegalArgumentException("no answer for a key");
         }
         Explanation explanation = reply.explanation();
         if (options.explain() && explanation != null) {

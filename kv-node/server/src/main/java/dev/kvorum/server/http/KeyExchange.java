@@ -81,7 +81,8 @@ final class KeyExchange implements ReplySink {
         switch (reply) {
             case ClientReply.Value value -> onValue(value, null);
             case ClientReply.Written written -> onWritten(written);
-            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Participated _ -> throw new IllegalStateException("no program was sent");
+            case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Participated _ ->
+                throw new IllegalStateException("no program was sent");
             case ClientReply.ConditionFailed failed -> onConditionFailed(failed);
             case ClientReply.Failed failed -> Answers.problem(request, Problem.of(failed));
         }

@@ -8,7 +8,6 @@ import dev.kvorum.core.command.Span;
 import dev.kvorum.core.command.WriteRules;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;

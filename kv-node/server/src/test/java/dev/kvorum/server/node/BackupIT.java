@@ -35,7 +35,6 @@ class BackupIT {
     private static final int BANK = 2;
     private static final int ACCOUNTS = 32;
 
-
     private BackupSite site;
     private String full;
     private String increment;
@@ -159,7 +158,9 @@ class BackupIT {
         var declare = new Command.DeclareBucket(led.with(led.traits().with(CrossSlot.ORDER_BY_CONNECTION)));
         site.nodes.awaitFeature(Feature.CROSS_SLOT);
         LoopbackNodes.await(site.nodes.server(0).process().ownCluster().decide(0, declare));
-        awaitTrue("the bucket serves", () -> site.ask(0, "KV.BUCKET bank MSET a0 -1 a1 1").equals("+OK"));
+        awaitTrue(
+                "the bucket serves",
+                () -> site.ask(0, "KV.BUCKET bank MSET a0 -1 a1 1").equals("+OK"));
     }
 
     /** A transfer may fail while a node restarts, which keeps the sum too. */
@@ -171,7 +172,14 @@ class BackupIT {
     }
 
     private JointCut jointCut() {
-        return site.nodes.server(0).process().ownCluster().authority().state().jobs().cut();
+        return site.nodes
+                .server(0)
+                .process()
+                .ownCluster()
+                .authority()
+                .state()
+                .jobs()
+                .cut();
     }
 
     private JsonObject rehearse(String name, String phase) {

@@ -48,7 +48,8 @@ class CrossSlotIT extends OnRealNodes {
     }
 
     private void transactionsWatchAnyKeys() {
-        assertThat(ask(1, "WATCH c d;MULTI;PUBLISH news x;INCR a;PING;INCR b;EXEC")).endsWith("*4 :0 :6 +PONG :1");
+        assertThat(ask(1, "WATCH c d;MULTI;PUBLISH news x;INCR a;PING;INCR b;EXEC"))
+                .endsWith("*4 :0 :6 +PONG :1");
         assertThat(ask(2, "WATCH c d;MSET b 1 d 1;MULTI;INCR a;EXEC;GET a")).endsWith("*-1", "$1 6");
         assertThat(ask(0, "MULTI;KV.PUT b 2;KV.GET b;DEL c;EXEC").getLast())
                 .contains("context $-1 $4 etag $-1 $8 revision :0")
@@ -68,7 +69,11 @@ class CrossSlotIT extends OnRealNodes {
         assertThat(call(0, "EVAL", text, "0")).isEqualTo(":4\r\n");
         assertThat(ask(2, run + ";INCR c")).containsExactly(":5", ":6");
 
-        call(0, "FUNCTION", "LOAD", "#!lua name=l\nredis.register_function('f', function() return redis.call('incr', 'c') end)");
+        call(
+                0,
+                "FUNCTION",
+                "LOAD",
+                "#!lua name=l\nredis.register_function('f', function() return redis.call('incr', 'c') end)");
         assertThat(ask(1, "DEL c;FCALL f 0;FCALL f 2 a b;INCR c;FUNCTION FLUSH;FLUSHDB"))
                 .containsExactly(":1", ":1", ":2", ":3", "+OK", "+OK");
     }

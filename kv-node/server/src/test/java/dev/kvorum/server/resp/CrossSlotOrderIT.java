@@ -85,7 +85,8 @@ class CrossSlotOrderIT extends RespTalk {
         socket.send("INCR b\r\nKV.BUCKET orders TTL other\r\n");
         fixture.waitUntilHeld(3);
         fixture.run(fixture.requests::release);
-        assertThat(socket.readThrough(":-2\r\n") + socket.readThrough(":-2\r\n")).contains(":2\r\n");
+        assertThat(socket.readThrough(":-2\r\n") + socket.readThrough(":-2\r\n"))
+                .contains(":2\r\n");
     }
 
     @Test

@@ -168,7 +168,9 @@ public final class Backups {
 
     /** At times a shard reopens early, as under a clock that runs fast. */
     CutOrder hurried(CutOrder order) {
-        return isHealed() || !dice.chance(300 / world.authority().latest().shards().size())
+        return isHealed()
+                        || !dice.chance(
+                                300 / world.authority().latest().shards().size())
                 ? order
                 : new CutOrder(
                         order.shard(),

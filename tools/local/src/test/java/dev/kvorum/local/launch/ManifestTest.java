@@ -39,8 +39,8 @@ class ManifestTest {
         Manifest manifest = Manifest.read(Files.writeString(
                 directory.resolve("some.yaml"),
                 "kind: KVCluster\nspec: {buckets: [{name: a, mode: leader, crossSlot: true}]}"));
-        Predicate<String> isInForce = fields ->
-                manifest.isInForce(Json.parseObject("{\"buckets\":[{\"name\":\"a\",\"mode\":\"leader\"" + fields + "}]}"));
+        Predicate<String> isInForce = fields -> manifest.isInForce(
+                Json.parseObject("{\"buckets\":[{\"name\":\"a\",\"mode\":\"leader\"" + fields + "}]}"));
         assertThat(isInForce).accepts(",\"crossSlot\":true").rejects(",\"crossSlot\":true,\"pipelineOrder\":\"key\"");
         assertThatThrownBy(() -> isInForce.test("")).hasMessageStartingWith("bucket a exists with another");
     }

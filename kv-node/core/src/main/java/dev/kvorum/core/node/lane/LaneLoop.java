@@ -78,7 +78,7 @@ public final class LaneLoop {
     private final Backlog backlog = new Backlog();
     private final ArrayDeque<ReplicationInput> next = new ArrayDeque<>();
     private final Consumer<ReplicationEffect> effects = this::onEffect;
-    
+
     /** The ids of the lanes' own requests, which travel under negative request ids. */
     private final Map<Long, Long> ofLanes = new HashMap<>();
 
@@ -279,7 +279,8 @@ public final class LaneLoop {
             if (Math.floorMod(tag, MAX_LOOPS) == number) {
                 prolong(Math.floorDiv(tag, MAX_LOOPS), moreMs);
             } else {
-                shell.hand(Math.floorMod(tag, MAX_LOOPS), new LoopInput.Prolonged(Math.floorDiv(tag, MAX_LOOPS), moreMs));
+                shell.hand(
+                        Math.floorMod(tag, MAX_LOOPS), new LoopInput.Prolonged(Math.floorDiv(tag, MAX_LOOPS), moreMs));
             }
         }
     }

@@ -24,7 +24,11 @@ public final class OwnWrites {
             case ClientReply.Ran ran
             when ran.end() == ClientReply.Ran.End.DONE -> onWritten(slot, slot, ran.achieved(), factor, sentMs);
             case ClientReply.Failed failed when failed.outcome() == Outcome.UNKNOWN -> onUnknown();
-            case ClientReply.Value _, ClientReply.ConditionFailed _, ClientReply.Ran _, ClientReply.Failed _, ClientReply.Participated _ -> {}
+            case ClientReply.Value _,
+                    ClientReply.ConditionFailed _,
+                    ClientReply.Ran _,
+                    ClientReply.Failed _,
+                    ClientReply.Participated _ -> {}
         }
     }
 

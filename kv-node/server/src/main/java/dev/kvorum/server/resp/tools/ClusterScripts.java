@@ -98,7 +98,9 @@ public final class ClusterScripts {
     /** Answers {@code SCRIPT EXISTS}. */
     public void exists(RespConnection connection, int bucket, List<String> shas) {
         var question = new Question(
-                Verb.EXISTS, bucket, shas.stream().map(ClusterScripts::shortened).toList());
+                Verb.EXISTS,
+                bucket,
+                shas.stream().map(ClusterScripts::shortened).toList());
         inquiries.answer(
                 connection,
                 () -> rounds.next(question).otherwise(_ -> answer(question)),
@@ -153,7 +155,9 @@ public final class ClusterScripts {
         return switch (question.verb) {
             case SHOW -> List.of(Objects.requireNonNullElse(texts.get(question.shas.getFirst()), NO));
             case EXISTS ->
-                question.shas.stream().map(sha -> texts.get(sha) == null ? NO : YES).toList();
+                question.shas.stream()
+                        .map(sha -> texts.get(sha) == null ? NO : YES)
+                        .toList();
             case FLUSH -> {
                 texts.clear();
                 yield List.of(YES);

@@ -124,9 +124,10 @@ public final class Inquiries {
      * reply is shaped too, while the work runs on this one.
      */
     public <T> void answer(RespConnection connection, Supplier<Future<T>> work, Function<T, Reply> shape) {
-        hold(connection, work, done -> connection
-                .session()
-                .end(done.succeeded() ? shape.apply(done.result()) : error(done.cause())));
+        hold(
+                connection,
+                work,
+                done -> connection.session().end(done.succeeded() ? shape.apply(done.result()) : error(done.cause())));
     }
 
     /** Like {@link #answer}, but the caller must end the command, which holds its connection until then. */
