@@ -87,7 +87,7 @@ final class Attempt {
     }
 
     void onLocked() {
-        if (run != null && run.hasGuessedRight()) {
+        if (run != null && run.hasGuessedRight() && !keys.cameLate()) {
             beginVote(run);
         } else {
             runInTurn();

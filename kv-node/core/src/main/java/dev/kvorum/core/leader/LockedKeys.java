@@ -8,6 +8,7 @@ import dev.kvorum.core.request.TransactionMessage.Lock;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +32,8 @@ final class LockedKeys {
     private static final int KEY_BYTES = 128;
 
     private static final int SHARD_BYTES = 512;
+
+    private static final int LATE_MS = 250;
 
     /** The attempt's part in one shard. */
     static final class Part {
@@ -64,6 +67,8 @@ final class LockedKeys {
     private final ArrayDeque<Part> toAsk = new ArrayDeque<>();
     private int awaited;
     private long begunMs;
+    private long begunTime;
+    private long latestTime;
 
     LockedKeys(Leader leader, Convoy convoy, Attempt attempt) {
         this.leader = leader;
@@ -76,9 +81,19 @@ final class LockedKeys {
         return Objects.requireNonNull(parts.get(ring.shardOf(key.slot()))).horizonMs;
     }
 
+    /**
+     * Rule T17: whether the last keys came after a wait, or from a shard whose time is ahead. A time to live that the
+     * run before has given them may then be over already.
+     */
+    boolean cameLate() {
+        return latestTime > Hlc.plus(begunTime, LATE_MS);
+    }
+
     /** Gets these further keys and pages, and then calls {@link Attempt#onLocked}. */
     void add(Set<Key> keys) {
         begunMs = leader.here.nowMs();
+        begunTime = leader.rounds.nextTime();
+        latestTime = begunTime;
         for (Key key : keys) {
             Part part = parts.computeIfAbsent(ring.shardOf(key.slot()), shard -> {
                 bytes += SHARD_BYTES;
@@ -140,6 +155,7 @@ final class LockedKeys {
         part.stamp = locked.stamp();
         part.horizonMs = locked.horizonMs();
         leader.rounds.follow(locked.time());
+        latestTime = Math.max(latestTime, locked.time());
         for (int at = 0; at < locked.objects().size(); at++) {
             objects.put(part.wanted.get(at), locked.objects().get(at));
             bytes += locked.objects().get(at).aboutBytes();
