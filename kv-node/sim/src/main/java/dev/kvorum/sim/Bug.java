@@ -160,7 +160,15 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         Course course = course(seed, scenario, trail);
         String failure = course.run();
         long virtualMs = course.world().schedule().nowMs();
-        return new Verdict(seed, failure, trail.hash(), virtualMs, course.answered(), course.backups(), trail.lines());
+        return new Verdict(
+                seed,
+                failure,
+                trail.hash(),
+                virtualMs,
+                course.answered(),
+                course.backups(),
+                course.commits(),
+                trail.lines());
     }
 
     private Course course(long seed, Scenario scenario, Trail trail) {

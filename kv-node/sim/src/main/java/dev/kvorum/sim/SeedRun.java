@@ -106,8 +106,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         world = new World(settings.world(), isNewest ? healing.atNewestLevel() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
-        clients =
-                new Clients(world, settings.load(), luck.load(), new Checkers(checker, new ClockChecker(clocks)), seed);
+        clients = new Clients(
+                world,
+                world.isCrossSlot() ? settings.load().slower() : settings.load(),
+                luck.load(),
+                new Checkers(checker, new ClockChecker(clocks)),
+                seed);
         once = new OnceClients(world, this, luck.settings().split());
         led = leaderRun(drawn, luck.settings());
         caches = drawn == Scenario.CACHE
@@ -156,6 +160,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public int answered() {
         return clients.succeeded() + led.succeeded() + (caches == null ? 0 : caches.succeeded());
+    }
+
+    @Override
+    public int commits() {
+        return led.transactions().commits.committed();
     }
 
     @Override

@@ -9,6 +9,7 @@ final class Tally {
     private int failed;
     private long operations;
     private long backups;
+    private long commits;
     private long virtualMs;
     private long hash;
 
@@ -17,6 +18,7 @@ final class Tally {
         failed += verdict.isFailure() ? 1 : 0;
         operations += verdict.succeeded();
         backups += verdict.backups();
+        commits += verdict.commits();
         virtualMs += verdict.virtualMs();
         hash = hash * 31 + verdict.hash();
     }
@@ -30,11 +32,12 @@ final class Tally {
         long ms = Math.max(1, tookMs);
         return String.format(
                 Locale.ROOT,
-                "seeds=%d failed=%d operations=%d%s seconds=%d.%d seeds_per_s=%d times_real=%d hash=%016x",
+                "seeds=%d failed=%d operations=%d%s%s seconds=%d.%d seeds_per_s=%d times_real=%d hash=%016x",
                 seeds,
                 failed,
                 operations,
                 backups == 0 ? "" : " backups=" + backups,
+                commits == 0 ? "" : " cross_slot_commits=" + commits,
                 ms / 1_000,
                 ms % 1_000 / 100,
                 seeds * 1_000 / ms,

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param virtualMs how much virtual time passed
  * @param succeeded number of client requests that were carried out
  * @param backups number of backups that were completed and checked
+ * @param commits number of two-phase commits that were decided
  * @param trail the last lines of the run's log; empty unless the log was asked for
  */
 public record Verdict(
@@ -20,6 +21,7 @@ public record Verdict(
         long virtualMs,
         int succeeded,
         int backups,
+        int commits,
         List<String> trail) {
 
     boolean isFailure() {

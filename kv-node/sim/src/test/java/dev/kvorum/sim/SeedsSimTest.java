@@ -193,6 +193,11 @@ class SeedsSimTest {
     }
 
     @Test
+    void theDefaultSwarmCommitsAcrossSlots() {
+        assertThat(requireSound(3, Scenario.SWARM).commits()).isPositive();
+    }
+
+    @Test
     void oneSeedTakesOneCourse() {
         assertThat(run(11, Scenario.SWARM).hash())
                 .isEqualTo(run(11, Scenario.SWARM).hash())

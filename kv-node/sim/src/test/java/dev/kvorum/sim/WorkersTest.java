@@ -25,6 +25,6 @@ class WorkersTest {
     private Verdict run(long seed) {
         ended.acquireUninterruptibly(seed == 0 ? 10 : 0);
         ended.release();
-        return new Verdict(seed, null, 0, 0, 0, 0, List.of());
+        return new Verdict(seed, null, 0, 0, 0, 0, 0, List.of());
     }
 }

@@ -33,6 +33,11 @@ public interface Course {
         return 0;
     }
 
+    /** How many two-phase commits were decided. */
+    default int commits() {
+        return 0;
+    }
+
     private static @Nullable String failureOf(Action whole) {
         try {
             whole.run();

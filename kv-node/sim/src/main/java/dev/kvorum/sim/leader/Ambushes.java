@@ -2,6 +2,7 @@ package dev.kvorum.sim.leader;
 
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.engine.Action;
@@ -24,6 +25,7 @@ final class Ambushes {
     private final int roundsPerMille;
     private final int failedReadsPerMille;
     private final int transactionsPerMille;
+    private final int commitsPerMille;
 
     Ambushes(World world, Dice dice) {
         this.world = world;
@@ -33,7 +35,8 @@ final class Ambushes {
         this.electionsPerMille = dice.of(0, 30, 120) / world.settings().shards();
         this.roundsPerMille = dice.of(0, 2, 8) / (world.isCrossSlot() ? 4 : 1);
         this.failedReadsPerMille = dice.of(0, 0, 0, 700);
-        this.transactionsPerMille = world.isCrossSlot() ? dice.of(0, 3, 10) : 0;
+        this.transactionsPerMille = world.isCrossSlot() ? dice.of(0, 2, 8) : 0;
+        this.commitsPerMille = world.isCrossSlot() ? dice.of(0, 80, 300) : 0;
     }
 
     void onSent(Node node, int to, ReplicationMessage message) {
@@ -54,13 +57,24 @@ final class Ambushes {
         }
     }
 
-    /** Strikes a coordinator or a participant between the steps of a transaction. */
-    void onRequest(Node node, int slot) {
-        if (!blows.areOver() && dice.chance(transactionsPerMille)) {
-            NodeId home = node.home(node.ring().shardOf(slot));
-            Node victim =
-                    home == null || dice.chance(500) ? node : world.nodes().get(world.indexOf(home));
-            blows.after(dice.of(0, 1, 5, 20), () -> strike(victim));
+    /**
+     * Strikes a coordinator or a participant between the steps of a transaction. A commit is also delayed, or no client
+     * could overtake it, or repeated through a broken link.
+     */
+    void onRequest(Node node, int slot, TransactionMessage message) {
+        NodeId home = blows.areOver() ? null : node.home(node.ring().shardOf(slot));
+        if (home == null) {
+            return;
+        }
+        Node other = world.nodes().get(world.indexOf(home));
+        if (dice.chance(transactionsPerMille)) {
+            blows.after(dice.of(0, 1, 5, 20), () -> strike(dice.chance(500) ? node : other));
+        } else if (other != node && message instanceof TransactionMessage.Commit && dice.chance(commitsPerMille)) {
+            if (dice.chance(850)) {
+                cuts.delay(node.index(), other.index());
+            } else {
+                blows.after(dice.of(0, 1, 5), () -> node.breakLinks(other.index()));
+            }
         }
     }
 

@@ -74,7 +74,10 @@ public final class LeaderRun {
         } else if (failovers != null) {
             clients.beginAmid(failovers, REQUESTS_PER_SECOND * dice.of(1, 3));
         } else if (hasBegun) {
-            clients.begin(REQUESTS_PER_SECOND * (ambushes == null || world.isCrossSlot() ? 1 : dice.of(1, 3, 6)));
+            clients.begin(
+                    world.isCrossSlot()
+                            ? REQUESTS_PER_SECOND / 2
+                            : REQUESTS_PER_SECOND * (ambushes == null ? 1 : dice.of(1, 3, 6)));
             beginWatchers();
         }
         if (hasBegun) {
@@ -179,7 +182,7 @@ public final class LeaderRun {
         world.tellClient(() -> node + " asks slot " + slot + ": " + message);
         transactions.commits.onRequest(slot, message);
         if (ambushes != null) {
-            ambushes.onRequest(node, slot);
+            ambushes.onRequest(node, slot, message);
         }
     }
 

@@ -45,6 +45,21 @@ public record LoadSettings(
                 deletesPerMille);
     }
 
+    /** For a run whose time goes to the clients of another bucket. */
+    public LoadSettings slower() {
+        return new LoadSettings(
+                clients,
+                keys,
+                unsyncedKeys,
+                4 * thinkMostMs,
+                timeoutMs,
+                oddLevelsPerMille,
+                largePerMille,
+                again,
+                buckets,
+                deletesPerMille);
+    }
+
     /** When and where a client sends a failed request again. */
     public enum Again {
         /** The client sends the request again at once, through any node. The retry may fail, too. */

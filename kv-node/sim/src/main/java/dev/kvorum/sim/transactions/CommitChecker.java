@@ -10,6 +10,7 @@ import dev.kvorum.core.request.TransactionAnswer;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireReader;
@@ -33,6 +34,9 @@ import java.util.function.ToLongFunction;
  * Most breaches would harm clients only after further, well-timed faults.
  */
 public final class CommitChecker {
+    /** By so much a run may lag behind the time of keys that it has rightly taken for absent. */
+    private static final int GUESS_MS = 300;
+
     private record Question(int sender, long id) {}
 
     private record Asked(int slot, TransactionMessage message, long us) {}
@@ -55,6 +59,12 @@ public final class CommitChecker {
         final Set<Integer> asked = new TreeSet<>();
 
         final Set<Integer> prepared = new TreeSet<>();
+
+        /** By stamp, the participant's time at its first locks. */
+        final Map<Long, Long> lockTimes = new HashMap<>();
+
+        final TreeSet<Long> lockingUs = new TreeSet<>();
+        long runTime;
         boolean isCommitted;
         boolean isAborted;
     }
@@ -80,17 +90,29 @@ public final class CommitChecker {
         attempt.slots.addAll(List.of(slot, id.slot()));
         message.keys().forEach(key -> attempt.slots.add(key.slot()));
         switch (message) {
-            case TransactionMessage.Lock _ -> require(!attempt.isAborted, id, "T11: %s resumes after its abort");
-            case TransactionMessage.Prepare prepare ->
-                prepare.changes().forEach((key, object) -> {
-                    slot(key.slot());
-                    attempt.asked.add(key.slot());
-                    preparedObjects.computeIfAbsent(key, _ -> new ArrayList<>()).add(object);
-                });
+            case TransactionMessage.Lock _ -> {
+                require(!attempt.isAborted, id, "T11: %s resumes after its abort");
+                attempt.lockingUs.add(world.schedule().nowUs());
+            }
+            case TransactionMessage.Prepare prepare -> onPrepare(attempt, prepare);
             case TransactionMessage.Commit _ -> require(attempt.isCommitted, id, "T6: %s commits before its decision");
             case TransactionMessage.Abort _ -> attempt.isAborted = true;
             case TransactionMessage.Ask _ -> {}
         }
+    }
+
+    private void onPrepare(Attempt attempt, TransactionMessage.Prepare prepare) {
+        long lagMs = GUESS_MS + (attempt.lockingUs.last() - attempt.lockingUs.first()) / 1_000;
+        require(
+                Hlc.plus(prepare.time(), lagMs) > attempt.lockTimes.getOrDefault(prepare.stamp(), 0L),
+                prepare.attempt(),
+                "T17: %s has run before the time of a participant");
+        attempt.runTime = prepare.time();
+        prepare.changes().forEach((key, object) -> {
+            slot(key.slot());
+            attempt.asked.add(key.slot());
+            preparedObjects.computeIfAbsent(key, _ -> new ArrayList<>()).add(object);
+        });
     }
 
     /** Sees only the answers that go to other nodes. */
@@ -117,6 +139,16 @@ public final class CommitChecker {
                         .count()
                 >= world.settings().factor() / 2;
         switch (asked.message) {
+            case TransactionMessage.Lock lock
+            when answer instanceof TransactionAnswer.Locked locked -> {
+                require(
+                        lock.stamp() == 0 || lock.stamp() == locked.stamp(),
+                        id,
+                        "T7: %s goes on after losing its locks");
+                if (lock.stamp() == 0) {
+                    attempt.lockTimes.putIfAbsent(locked.stamp(), locked.time());
+                }
+            }
             case TransactionMessage.Prepare prepare
             when answer instanceof TransactionAnswer.Done -> {
                 require(
@@ -127,8 +159,10 @@ public final class CommitChecker {
                 require(isConfirmed, id, "T1: %s gets a vote that no majority has confirmed");
             }
             case TransactionMessage.Commit _
-            when answer instanceof TransactionAnswer.Done(SlotRange range) ->
+            when answer instanceof TransactionAnswer.Done(SlotRange range) -> {
                 require(!hasIntents(id, range), id, "T9: the intents of %s are reported gone before that is decided");
+                require(isConfirmed, id, "T9: the intents of %s are reported gone without a confirmation");
+            }
             case TransactionMessage.Ask _
             when answer == TransactionAnswer.Status.ABORTED ->
                 require(isConfirmed, id, "T10: %s is reported as aborted without a confirmation");
@@ -173,9 +207,16 @@ public final class CommitChecker {
             if (value != null) {
                 AttemptId id = AttemptId.read(new WireReader(value.value()));
                 (stored.key().bytes()[0] == JournalRecords.INTENT ? slot.intents : slot.decisions).add(id);
+                require(journal.time() > attempt(id).runTime, id, "T17: %s is stored before the time of its run");
             }
         }
         slot.intents.forEach(id -> attempt(id).prepared.add(number));
+    }
+
+    public int committed() {
+        return (int) attempts.values().stream()
+                .filter(attempt -> attempt.isCommitted)
+                .count();
     }
 
     /** Whether any coordinator has sent such an object of the key to a participant. */

@@ -51,7 +51,7 @@ final class ListClients {
         requests = run.requests(dice.of(300, 1_000, 2_000));
         mix = new ListMix(dice.split());
         watchesPerMille = dice.of(0, 100, 300);
-        followUpsPerMille = dice.of(0, 100, 400);
+        followUpsPerMille = dice.of(0, 300, 700);
         for (int left = dice.of(4, 4, 6, 12); left > 0; left--) {
             tags.add(tags.size() > 1 && dice.chance(200) ? dice.pick(tags) : "{t" + dice.below(50) + "}");
         }
@@ -112,7 +112,7 @@ final class ListClients {
 
     /** Looks at a key whose participant may not have heard of the commit yet. */
     private void followUp(ListHistory lists, String name) {
-        if (dice.chance(200)) {
+        if (dice.chance(300)) {
             Watcher.glanceAt(requests.key(name), world, run.histories, dice.split());
         } else {
             ListRequest read = lists.add(nowUs());

@@ -32,7 +32,9 @@ import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Trail;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -60,7 +62,7 @@ public final class World extends SimulatedWorld {
     private final Decisions decisions;
     private final AuthorityShells authority;
     private final List<Node> nodes = new ArrayList<>();
-    private final TreeMap<NodeId, Integer> indexes = new TreeMap<>();
+    private final Map<NodeId, Integer> indexes = new HashMap<>();
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
     private final EnumMap<Event, Integer> counts = new EnumMap<>(Event.class);
     private boolean mayLackHints;
