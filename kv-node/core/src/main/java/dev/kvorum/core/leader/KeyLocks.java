@@ -268,7 +268,7 @@ final class KeyLocks {
         }
     }
 
-    private void lookAtTime(Key key, TreeSet<Waiter> queue) {
+    private void lookAtTime(Key key, Collection<Waiter> queue) {
         boolean isLong = leader.longRuns.keepsSlotFrom(key, Long.MAX_VALUE)
                 || holdersOf(key).stream().anyMatch(branch -> branch.isLong);
         for (var each = queue.iterator(); each.hasNext(); ) {

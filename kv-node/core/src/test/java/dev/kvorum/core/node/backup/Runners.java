@@ -128,7 +128,7 @@ final class Runners {
 
     NodeId home(int shard) {
         return cluster.state.shards().get(shard).row().replicas().stream()
-                .filter(alive::contains)
+                .filter(node -> alive.contains(node))
                 .findFirst()
                 .orElseThrow();
     }

@@ -80,7 +80,7 @@ public final class ConnectionOrder {
         return true;
     }
 
-    /** @param entry passes the turn on to the order of its keys */
+    /** The {@code entry} passes the turn on to the order of its keys. */
     public void await(Place place, KeyOrder.Turn turn, Consumer<KeyOrder.Turn> entry) {
         waiting.add(new Waiting(++added, place, turn, entry, isBroken()));
         beginDue();
