@@ -94,6 +94,7 @@ class SeedsSimTest {
             RING, 550, the judge took an acknowledgement for that of a later and outdated copy of the write
             RING, 3707, the simulated disk showed a write whose sync had failed before any restart
             RING, 18263, the judge forgot earlier removals of a key when an answer arrived after a later one
+            BACKUP, 103, the checker wanted the commit record of a staged change in a cut
             BACKUP, 16, nodes kept to the clock of a retired node and later processes refused their sweeps
             BACKUP, 12495, the same
             BACKUP, 7704, a wiped node that was retired before it heard its former id was shut out for good

@@ -1,6 +1,7 @@
 package dev.kvorum.sim.check;
 
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.leader.StagedChange;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
@@ -84,8 +85,11 @@ public final class CutChecker {
         histories.values().forEach(states -> revisions.addAll(states.keySet()));
         long moment = revisions.descendingSet().stream()
                 .filter(revision -> histories.entrySet().stream()
-                        .allMatch(one ->
-                                shows(cut.getOrDefault(one.getKey(), KvObject.ABSENT), one.getValue(), revision)))
+                        .allMatch(one -> shows(
+                                one.getKey(),
+                                cut.getOrDefault(one.getKey(), KvObject.ABSENT),
+                                one.getValue(),
+                                revision)))
                 .findFirst()
                 .orElseThrow(() -> new Violation("B2: a cut shows the leader bucket as it never was"));
         for (Key key : histories.keySet()) {
@@ -95,9 +99,11 @@ public final class CutChecker {
     }
 
     /** A state that can be dead may have been removed, and an older dead one may then have returned. */
-    private static boolean shows(KvObject found, NavigableMap<Long, KvObject> states, long revision) {
+    private static boolean shows(Key key, KvObject found, NavigableMap<Long, KvObject> states, long revision) {
         KvObject state = Objects.requireNonNull(states.floorEntry(revision)).getValue();
+        // A store gets the objects of a staged change, but never its commit record.
         return found.equals(state)
+                || (found.highestHlc() < state.highestHlc() && StagedChange.isCommit(new StoredObject(key, state)))
                 || (found.highestHlc() < state.highestHlc()
                         && found.newest(Long.MAX_VALUE) == null
                         && state.newest(Long.MAX_VALUE) == null);
