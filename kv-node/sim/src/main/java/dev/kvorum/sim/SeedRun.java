@@ -140,7 +140,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     private Backups backupsOf(Dice luck) {
         var cuts = new CutChecker(checker, clients.keys(), led.histories(), this::excusedUntilUs);
-        return new Backups(world, cuts, luck.split());
+        return new Backups(world, cuts, led.transactions(), luck.split());
     }
 
     private @Nullable ControlLoops control(Scenario scenario, Dice luck) {
@@ -407,6 +407,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onRequest(Node node, int slot, TransactionMessage message) {
         led.onRequest(node, slot, message);
+        if (backups != null) {
+            backups.onRequest(node, slot, message);
+        }
     }
 
     private static boolean isProbe(ReplicationMessage message) {

@@ -15,6 +15,7 @@ import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.CutChecker;
 import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.transactions.TransactionRun;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ final class BackupChecker {
     final CutChecker cuts;
 
     private final Archive archive;
+    private final TransactionRun transactions;
     private final Map<String, CutChecker.Beginning> beginnings = new HashMap<>();
     private final Set<String> ended = new HashSet<>();
 
@@ -42,9 +44,10 @@ final class BackupChecker {
     private int completed;
     private long newestUs = -1;
 
-    BackupChecker(Archive archive, CutChecker cuts) {
+    BackupChecker(Archive archive, CutChecker cuts, TransactionRun transactions) {
         this.archive = archive;
         this.cuts = cuts;
+        this.transactions = transactions;
     }
 
     int completed() {
@@ -95,6 +98,11 @@ final class BackupChecker {
                         .allMatch(upload -> upload.cut().extent() == Extent.WHOLE),
                 "B1: %s relies on a partial cut",
                 ref);
+        if (!heading.partial()) {
+            Map<Key, KvObject> objects = new TreeMap<>(Key.STORE_ORDER);
+            archive.uploads(ref).forEach(upload -> objects.putAll(upload.snapshot()));
+            transactions.requireWhole(beginning(ref).us(), objects);
+        }
         try {
             requireRestored(ref);
         } catch (BackupFailure failure) {

@@ -11,14 +11,15 @@ import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.backup.job.Setback;
-import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
+import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.sim.check.CutChecker;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.transactions.TransactionRun;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.WallClock;
 import dev.kvorum.sim.world.World;
@@ -32,6 +33,7 @@ public final class Backups {
 
     final Archive archive = new Archive();
     final BackupChecker checker;
+    final CutAmbushes ambushes;
     final JobConfig config;
     final JobInput.Policy policy;
 
@@ -47,10 +49,11 @@ public final class Backups {
     private int asked;
 
     /** Draws limits of seconds where the server has minutes or days, so that a run reaches them. */
-    public Backups(World world, CutChecker cuts, Dice dice) {
+    public Backups(World world, CutChecker cuts, TransactionRun transactions, Dice dice) {
         this.world = world;
         this.dice = dice;
-        checker = new BackupChecker(archive, cuts);
+        checker = new BackupChecker(archive, cuts, transactions);
+        ambushes = new CutAmbushes(world, transactions, dice);
         config = new JobConfig(
                 dice.of(1, 3, 8),
                 20,
@@ -160,25 +163,17 @@ public final class Backups {
 
     // ---- faults
 
+    /** Called when a leader sends a message about a transaction to the leader of this slot. */
+    public void onRequest(Node node, int slot, TransactionMessage message) {
+        if (message instanceof TransactionMessage.Commit) {
+            ambushes.onCommit(node, slot);
+        }
+    }
+
     /** Mostly short, but at times long enough for a new term or epoch to come in between. */
     long pinUs() {
         return dice.between(
                 20L, isHealed() ? 500 : dice.of(500, 500, 5_000, 20_000, dice.of(100_000, 100_000, 1_500_000)));
-    }
-
-    /** At times a shard reopens early, as under a clock that runs fast. */
-    CutOrder hurried(CutOrder order) {
-        return isHealed()
-                        || !dice.chance(
-                                300 / world.authority().latest().shards().size())
-                ? order
-                : new CutOrder(
-                        order.shard(),
-                        order.slots(),
-                        order.epoch(),
-                        order.weakestWrite(),
-                        order.least(),
-                        dice.between(1, 100));
     }
 
     /** Runs the action after the way to the store or back. */

@@ -47,6 +47,7 @@ final class JobShell implements Leading.Listener {
         final long task;
         final CutOrder order;
         final Map<Key, byte[]> stored = new TreeMap<>(Key.STORE_ORDER);
+        final boolean isDamaged = backups.ambushes.damagesPin();
         CutResult result = CutResult.Refused.INTERRUPTED;
 
         Held(long task, CutOrder order) {
@@ -56,6 +57,7 @@ final class JobShell implements Leading.Listener {
 
         @Override
         public void onWaits() {
+            backups.ambushes.onWaits();
             step(new JobInput.CutWaits(task));
         }
 
@@ -101,7 +103,8 @@ final class JobShell implements Leading.Listener {
             step(observed(node.authority().durable().state()));
         }
         if (!backups.isOver()) {
-            node.later(dice.between(20_000L, 150_000L), this::tick);
+            // Like the server, it looks more often during a joint cut.
+            node.later(dice.between(20_000L, 150_000L) / (held.isEmpty() ? 1 : 8), this::tick);
         }
     }
 
@@ -142,12 +145,13 @@ final class JobShell implements Leading.Listener {
                 Pins.ask(node, order.task(), order.cut(), backups.pinUs(), (end, stored) -> onCut(order, end, stored));
             case JobEffect.HoldCut(long task, CutOrder order) -> {
                 held.put(task, new Held(task, order));
-                Pins.ask(node, task, backups.hurried(order), backups.pinUs(), held(task));
+                Pins.ask(node, task, backups.ambushes.hurried(order), backups.pinUs(), held(task));
             }
-            case JobEffect.ResumeCut(long cut) ->
-                Pins.tell(node, new ReplicationInput.CutResumed(cut, held(cut).order.shard()));
-            case JobEffect.UploadCut(long task, var backup, long cut) ->
-                upload(task, backup, held(cut).order.slots(), (CutResult.Taken) held(cut).result, held(cut).stored);
+            case JobEffect.ResumeCut(long cut) -> {
+                var resumed = new ReplicationInput.CutResumed(cut, held(cut).order.shard());
+                backups.ambushes.resume(node, () -> Pins.tell(node, resumed));
+            }
+            case JobEffect.UploadCut(long task, var backup, long cut) -> uploadHeld(task, backup, held(cut));
             case JobEffect.ReleaseCut(long cut) -> {
                 Pins.tell(node, new ReplicationInput.CutDropped(cut, held(cut).order.shard()));
                 held.remove(cut);
@@ -160,6 +164,14 @@ final class JobShell implements Leading.Listener {
 
     private Held held(long cut) {
         return Objects.requireNonNull(held.get(cut), "a cut is used after its release");
+    }
+
+    private void uploadHeld(long task, Subject backup, Held cut) {
+        if (cut.isDamaged) {
+            ask(task, () -> new JobInput.Failed(task, new BackupFailure(BackupFailure.Code.NODE_DISK, "damaged")));
+        } else {
+            upload(task, backup, cut.order.slots(), (CutResult.Taken) cut.result, cut.stored);
+        }
     }
 
     private JobInput deleteRanges(JobEffect.DeleteRanges order) {

@@ -84,7 +84,7 @@ final class ListClients {
         run.later(delayUs, () -> act(() -> think(mostUs)));
     }
 
-    private void act(Runnable then) {
+    void act(Runnable then) {
         ListHistory lists = history();
         if (lists == null) {
             then.run();

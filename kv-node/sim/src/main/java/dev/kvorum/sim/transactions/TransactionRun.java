@@ -61,6 +61,7 @@ public final class TransactionRun {
     private @Nullable ListClients lists;
     private @Nullable TokenClients tokens;
     private boolean hasPagesChecked;
+    private boolean isBusy;
     private boolean isStopped;
     private int submitted;
     private int succeeded;
@@ -74,6 +75,7 @@ public final class TransactionRun {
     }
 
     public void begin(Pace pace, WildClocks clocks, Dice dice) {
+        isBusy = pace == Pace.BUSY;
         lists = new ListClients(this, clocks.areTame() ? dice.of(0, 300, 1_000) : 0, dice.split());
         lists.begin(pace == Pace.BUSY ? dice.of(3, 5, 10) : 3, pace == Pace.BUSY ? dice.of(20, 40, 60) : 10);
         // After restarts only a sweep finds the orphan lists.
@@ -93,6 +95,17 @@ public final class TransactionRun {
     /** Requires that a backup has each transaction whole or not at all, and all that were acknowledged before it. */
     public void requireWhole(long beganUs, Map<Key, KvObject> backup) {
         history().ifPresent(history -> history.requireWhole(beganUs, backup));
+    }
+
+    public boolean isBusy() {
+        return isBusy;
+    }
+
+    /** Sends one more request now, also after the load has ended. */
+    public void provoke() {
+        if (lists != null) {
+            lists.act(() -> {});
+        }
     }
 
     private Optional<ListHistory> history() {
