@@ -149,6 +149,11 @@ public final class Archive implements AutoCloseable {
         return new Chain(carrier, transfers, ref == null ? Collections.emptyIterator() : manifests(ref));
     }
 
+    /** Lists the attempts that a running backup has finished so far. */
+    public FinishedAttempts finishedAttempts(BackupRef ref) {
+        return new FinishedAttempts(carrier, ref, sizes(ref).keySet());
+    }
+
     /** Newest first, each read when it is needed. */
     private Iterator<Manifest> manifests(BackupRef newest) {
         Set<BackupRef> seen = new HashSet<>();
@@ -165,7 +170,7 @@ public final class Archive implements AutoCloseable {
 
     /**
      * Writes the manifest from the notes of the attempts that count, if all their files are listed. Then deletes the
-     * notes and other attempts. If there is a manifest already, it stays, so a later leader may repeat the call.
+     * files that it does not name. If there is a manifest already, it stays, so a later leader may repeat the call.
      */
     public Manifest complete(Heading heading, List<BucketSettings> buckets, Map<SlotRange, Long> attempts) {
         BackupRef ref = heading.ref();
@@ -226,14 +231,6 @@ public final class Archive implements AutoCloseable {
     public void delete(List<BackupRef> refs) {
         refs.forEach(ref -> store.delete(ref.manifest()));
         refs.forEach(ref -> deleteFiles(sizes(ref).keySet()));
-    }
-
-    /** Deletes the files of attempts that no manifest names. */
-    public void deleteRanges(BackupRef ref, List<StoredRange> ranges) {
-        Set<String> names = new HashSet<>();
-        new ChainIndex.Part(ref, ranges).files().forEach(file -> names.add(file.name()));
-        ranges.forEach(range -> names.add(RangeWriting.note(ref, range.slots(), range.attempt())));
-        deleteFiles(names);
     }
 
     private void deleteFiles(Set<String> names) {

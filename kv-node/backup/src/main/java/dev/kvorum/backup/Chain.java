@@ -19,11 +19,13 @@ import dev.kvorum.storage.transfer.SlotImport;
 import dev.kvorum.storage.transfer.Transfers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A backup with all that it builds on, opened to read any slots of it or to build on it. For one thread at a time. Keep
@@ -60,12 +62,30 @@ public final class Chain implements AutoCloseable {
      * @param wallMs keys that are dead at this time of the cluster's clock are left out
      */
     public Written write(BackupRef child, SlotRange slots, SlotExport export, long wallMs, Pacing pacing) {
+        return write(child, slots, export, wallMs, null, pacing);
+    }
+
+    /**
+     * Also leaves out what an earlier attempt holds. The range then restores exactly the export, but needs the files
+     * of both attempts.
+     *
+     * @param earlier of the same child and slots, from any snapshot
+     */
+    public Written write(
+            BackupRef child,
+            SlotRange slots,
+            SlotExport export,
+            long wallMs,
+            @Nullable StoredRange earlier,
+            Pacing pacing) {
         var meter = new Meter(pacing);
         try (Scratch scratch = transfers.scratch();
                 var memory = new TableMemory(scratch)) {
-            List<ChainIndex.Part> parts = index.touching(slots);
-            LiveHashes parent = parts.isEmpty() ? new LiveHashes() : hashes(parts.getFirst(), slots, memory, meter);
-            return new RangeWriting(child, slots, carrier, scratch, meter).write(export, parent, wallMs);
+            List<ChainIndex.Part> parts =
+                    earlier == null ? index.touching(slots) : List.of(new ChainIndex.Part(child, List.of(earlier)));
+            LiveHashes held = parts.isEmpty() ? new LiveHashes() : hashes(parts.getFirst(), slots, memory, meter);
+            return new RangeWriting(child, slots, carrier, scratch, meter)
+                    .write(export, held, earlier == null ? List.of() : earlier.attempts(), wallMs);
         } catch (IOException | UncheckedIOException | MalformedException failure) {
             throw nodeDisk(failure);
         }
@@ -112,7 +132,12 @@ public final class Chain implements AutoCloseable {
         Contents promised = ranges.stream().map(StoredRange::contents).reduce(Contents.NONE, Contents::plus);
         var sum = new Sum(whole, slots, new LiveHashes(promised.keys() * slots.size() / whole.size(), memory));
         downloads.keepOnly(whole);
-        for (ChainIndex.Part part : index.touching(whole).reversed()) {
+        List<ChainIndex.Part> parts = new ArrayList<>(index.touching(whole));
+        if (!parts.contains(newest)) {
+            // An attempt of the running backup is in no manifest yet.
+            parts.addFirst(newest);
+        }
+        for (ChainIndex.Part part : parts.reversed()) {
             for (ListedFile list : part.files().filter(ListedFile::isHashList).toList()) {
                 HashList.read(downloads.get(list, meter), list.name(), sum);
                 downloads.release(list, slots);

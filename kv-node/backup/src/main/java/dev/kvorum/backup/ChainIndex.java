@@ -26,7 +26,22 @@ final class ChainIndex {
     record Part(BackupRef backup, List<StoredRange> ranges) {
 
         Stream<ListedFile> files() {
-            return ranges.stream().flatMap(range -> ListedFile.of(backup, range).stream());
+            return layers().stream().flatMap(List::stream);
+        }
+
+        /** The files of each range's first attempt, then of its second, and so on. No pieces of a layer overlap. */
+        List<List<ListedFile>> layers() {
+            List<List<ListedFile>> layers = new ArrayList<>();
+            for (StoredRange range : ranges) {
+                List<StoredRange> attempts = range.attempts();
+                for (int layer = 0; layer < attempts.size(); layer++) {
+                    if (layer == layers.size()) {
+                        layers.add(new ArrayList<>());
+                    }
+                    layers.get(layer).addAll(ListedFile.of(backup, attempts.get(layer)));
+                }
+            }
+            return layers;
         }
     }
 

@@ -142,9 +142,16 @@ final class ManifestJson {
         out.writeNumberField("highestHlc", range.contents().highestHlc());
         out.writeStringField("keyId", range.keyId());
         writeList("files", range.files(), ManifestJson::writeFile, out);
+        if (!range.earlier().isEmpty()) {
+            writeList("earlier", range.earlier(), ManifestJson::writeRange, out);
+        }
     }
 
     static StoredRange readRange(SealedJson in) throws IOException {
+        return readAttempt(in).withEarlier(in.lastList("earlier", ManifestJson::readAttempt));
+    }
+
+    private static StoredRange readAttempt(SealedJson in) throws IOException {
         return new StoredRange(
                 readSlots(in),
                 HexFormat.fromHexDigitsToLong(in.text("attempt")),

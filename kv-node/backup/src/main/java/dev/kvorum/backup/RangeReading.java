@@ -53,6 +53,7 @@ final class RangeReading {
     /** @param parts newest first */
     void read(List<ChainIndex.Part> parts, ObjectVisitor to) throws IOException {
         List<Run> runs = new ArrayList<>(parts.stream()
+                .flatMap(part -> part.layers().reversed().stream())
                 .map(this::runOf)
                 .filter(run -> !run.pieces.isEmpty())
                 .toList());
@@ -66,9 +67,9 @@ final class RangeReading {
         drain(runs, to);
     }
 
-    private Run runOf(ChainIndex.Part part) {
+    private Run runOf(List<ListedFile> layer) {
         var run = new Run();
-        part.files()
+        layer.stream()
                 .filter(file -> !file.isHashList() && file.touches(slots))
                 .forEach(file -> run.pieces.add(new Stored(file)));
         return run;

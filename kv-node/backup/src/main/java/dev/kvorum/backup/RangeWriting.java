@@ -45,12 +45,13 @@ final class RangeWriting {
         return backup.file(StoredRange.stem(slots, attempt) + "json");
     }
 
-    Chain.Written write(SlotExport export, LiveHashes parent, long wallMs) throws IOException {
+    /** @param held the sum of the hash lists of the parent's chain and of the earlier attempts */
+    Chain.Written write(SlotExport export, LiveHashes held, List<StoredRange> earlier, long wallMs) throws IOException {
         Path hashes = scratch.newFile(0);
         Contents contents;
         long clientKeys;
         try (var list = new HashList(hashes)) {
-            var increment = new Increment(parent, wallMs, list);
+            var increment = new Increment(held, wallMs, list);
             writePieces(export, increment);
             contents = increment.finish();
             clientKeys = increment.clientKeys();
@@ -59,8 +60,9 @@ final class RangeWriting {
             files.addFirst(upload(0, hashes, slots));
         }
         meter.tell();
-        carrier.put(note(backup, slots, attempt), ManifestJson.write(range(contents)));
-        return new Chain.Written(range(contents), clientKeys);
+        StoredRange range = range(contents).withEarlier(earlier);
+        carrier.put(note(backup, slots, attempt), ManifestJson.write(range));
+        return new Chain.Written(range, clientKeys);
     }
 
     private void writePieces(SlotExport export, Increment increment) throws IOException {

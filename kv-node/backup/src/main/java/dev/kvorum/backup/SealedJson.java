@@ -148,8 +148,16 @@ final class SealedJson {
 
     /** An array of objects. */
     <T> List<T> list(String field, Reading<T> element) throws IOException {
+        return elements(at(field), element);
+    }
+
+    /** An array after which its object may end; empty if the writer has left it out. */
+    <T> List<T> lastList(String field, Reading<T> element) throws IOException {
+        return seek(field) ? elements(parser, element) : List.of();
+    }
+
+    private <T> List<T> elements(JsonParser array, Reading<T> element) throws IOException {
         List<T> elements = new ArrayList<>();
-        JsonParser array = at(field);
         while (array.nextToken() == JsonToken.START_OBJECT) {
             elements.add(element.read(this));
             // An element that has looked for an absent field has already passed its own end.

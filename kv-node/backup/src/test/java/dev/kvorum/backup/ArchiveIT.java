@@ -32,6 +32,8 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,15 +105,12 @@ class ArchiveIT {
     }
 
     @Test
-    void aSnapshotIsUploadedAgainUnchangedAfterItsFirstAttemptIsDeleted() throws IOException {
+    void aSnapshotIsUploadedAgainUnchanged() throws IOException {
         Heading heading = replica.heading(null);
         try (Chain chain = plain.chain(null);
                 SlotExport export = replica.storage.transfers().export(SlotRange.ALL)) {
             replica.put(IntStream.range(0, 100), 0);
-            var first = chain.write(heading.ref(), SlotRange.ALL, export, 0, Replica.FREELY);
-            plain.deleteRanges(heading.ref(), List.of(first.range()));
-            assertThat(files(store)).isEmpty();
-
+            var _ = chain.write(heading.ref(), SlotRange.ALL, export, 0, Replica.FREELY);
             var second = chain.write(heading.ref(), SlotRange.ALL, export, 0, Replica.FREELY);
             var _ = plain.complete(heading, Replica.BUCKETS, Map.of(SlotRange.ALL, second.range().attempt()));
         }
@@ -119,6 +118,89 @@ class ArchiveIT {
 
         replica.assertIsIn(plain, heading.ref(), 1);
         assertThat(plain.manifest(heading.ref()).buckets()).isEqualTo(Replica.BUCKETS);
+    }
+
+    @Test
+    void aResumedBackupUploadsOnlyTheChangesAndRestoresItsLastCut() throws IOException {
+        List<SlotRange> ranges = SlotRange.ALL.split(2);
+        replica.put(IntStream.range(0, 1_000), 1_000);
+        Heading heading = replica.heading(null);
+        replica.resume(encrypted, heading, ranges);
+        long firstBytes = storedBytes();
+        replica.put(IntStream.range(0, 100), 0);
+        replica.put(IntStream.range(990, 1_010), 999);
+
+        Map<SlotRange, Long> attempts = replica.resume(encrypted, heading, ranges);
+
+        assertThat(storedBytes() - firstBytes).isBetween(20_000L, firstBytes / 30);
+        encrypted.complete(heading, Replica.BUCKETS, attempts);
+        assertThat(encrypted.check(heading.ref())).isEqualTo(storedBytes() - Files.size(file(".json")));
+        replica.assertIsIn(encrypted, heading.ref(), 3);
+
+        replica.put(IntStream.range(0, 10), 1_000);
+        BackupRef increment = replica.backUp(encrypted, heading.ref(), 3);
+        assertThat(encrypted.manifest(increment).summary().storedBytes()).isLessThan(firstBytes / 50);
+        replica.assertIsIn(encrypted, increment, 1);
+    }
+
+    @Test
+    void anIncrementResumesManyTimesWithUnevenProgress() throws IOException {
+        var random = new SplittableRandom(1);
+        List<SlotRange> ranges = SlotRange.ALL.split(3);
+        Heading heading = replica.heading(replica.backUp(plain, null, 2));
+        for (int cut = 0; cut < 12; cut++) {
+            replica.put(random.ints(60, 0, 500), List.of(0, 100, 50, 100).get(cut % 4));
+            replica.resume(plain, heading, ranges.subList(0, 1 + cut % 3));
+        }
+
+        Manifest manifest = plain.complete(heading, Replica.BUCKETS, replica.resume(plain, heading, ranges));
+
+        assertThat(manifest.ranges()).allMatch(range -> range.files().isEmpty());
+        assertThat(manifest.ranges()).map(range -> range.earlier().size()).containsExactly(12, 8, 4);
+        replica.assertIsIn(plain, heading.ref(), 1);
+        replica.assertIsIn(plain, heading.ref(), 5);
+    }
+
+    @Test
+    void anAttemptThatIsUnfinishedOrHasAnotherKeyIsNotResumed() throws IOException {
+        Heading heading = replica.heading(null);
+        replica.upload(encrypted, heading, 1);
+        Files.delete(file(".json"));
+        replica.upload(plain, heading, 1);
+
+        encrypted.complete(heading, Replica.BUCKETS, replica.resume(encrypted, heading, List.of(SlotRange.ALL)));
+
+        assertThat(files(store)).hasSize(3);
+        assertThat(Files.readString(file(".json"))).doesNotContain("earlier");
+        replica.assertIsIn(encrypted, heading.ref(), 1);
+    }
+
+    @Test
+    void aResumedBackupDoesNotCompleteWithoutItsEarlierPieces() throws IOException {
+        Heading heading = replica.heading(null);
+        replica.upload(plain, heading, 1);
+        Map<SlotRange, Long> attempts = replica.resume(plain, heading, List.of(SlotRange.ALL));
+        Path piece = file(".sst");
+        Files.delete(piece);
+
+        assertFails(() -> plain.complete(heading, Replica.BUCKETS, attempts), Code.FILE_MISSING, piece);
+    }
+
+    /** Every later release must read this sample. Its first cut had the keys 0 to 19, with 100 bytes each. */
+    @Test
+    void theKeptSampleOfAResumedBackupRestores() throws IOException {
+        BackupRef backup = replica.heading(null).ref();
+        Path into = Files.createDirectories(store.resolve(backup.file("")));
+        try (var zip = new ZipInputStream(ArchiveIT.class.getResourceAsStream("/resumed-backup.zip"))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Files.copy(zip, into.resolve(entry.getName()));
+            }
+        }
+        replica.put(IntStream.range(15, 400), 0);
+        replica.put(IntStream.range(0, 5), 50);
+
+        assertThat(encrypted.manifest(backup).ranges().getFirst().earlier()).hasSize(1);
+        replica.assertIsIn(encrypted, backup, 2);
     }
 
     @Test
@@ -253,6 +335,10 @@ class ArchiveIT {
         byte[] copy = bytes.clone();
         copy[bit / 8] ^= (byte) (1 << (bit % 8));
         return copy;
+    }
+
+    private long storedBytes() throws IOException {
+        return files(store).stream().mapToLong(file -> file.toFile().length()).sum();
     }
 
     private Path file(String ending) throws IOException {

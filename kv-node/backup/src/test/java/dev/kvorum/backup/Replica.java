@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
@@ -121,6 +122,22 @@ final class Replica implements AutoCloseable {
                             chain.write(heading.ref(), slots, export, 0, FREELY)
                                     .range()
                                     .attempt());
+                }
+            }
+        }
+        return attempts;
+    }
+
+    /** Uploads the ranges as those of a joint cut, which build on earlier attempts. */
+    Map<SlotRange, Long> resume(Archive archive, Heading heading, List<SlotRange> ranges) {
+        Map<SlotRange, Long> attempts = new HashMap<>();
+        FinishedAttempts finished = archive.finishedAttempts(heading.ref());
+        try (Chain chain = archive.chain(heading.parentRef().orElse(null))) {
+            for (SlotRange slots : ranges) {
+                try (SlotExport export = storage.transfers().export(slots)) {
+                    StoredRange earlier = finished.furthest(slots).orElse(null);
+                    Chain.Written written = chain.write(heading.ref(), slots, export, 0, earlier, FREELY);
+                    attempts.put(slots, written.range().attempt());
                 }
             }
         }

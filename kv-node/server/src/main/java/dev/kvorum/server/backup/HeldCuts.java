@@ -43,9 +43,9 @@ final class HeldCuts {
         cuts.resume(Objects.requireNonNull(byTask.get(cut)).cut());
     }
 
-    Future<JobInput.Result> upload(JobEffect.UploadCut task) {
+    Future<JobInput.Result> upload(JobEffect.UploadCut task, int jointCut) {
         Cuts.Asked cut = Objects.requireNonNull(byTask.get(task.cut())).cut();
-        var upload = threads.run(task, (store, errand) -> StoreWork.upload(task, cut, store, errand));
+        var upload = threads.run(task, (store, errand) -> StoreWork.upload(task, jointCut, cut, store, errand));
         byTask.put(task.cut(), new Held(cut, upload));
         return upload;
     }

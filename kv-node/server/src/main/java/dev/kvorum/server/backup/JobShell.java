@@ -163,7 +163,7 @@ public final class JobShell implements BackupView {
                 cluster.decide(0, command).onComplete(decided -> onDecided(task, decided.result()));
             case JobEffect.HoldCut task -> await(task, held.hold(task, () -> step(new JobInput.CutWaits(task.task()))));
             case JobEffect.ResumeCut(long cut) -> held.resume(cut);
-            case JobEffect.UploadCut task -> await(task, held.upload(task));
+            case JobEffect.UploadCut task -> await(task, held.upload(task, seen.cut().number()));
             case JobEffect.ReleaseCut(long cut) -> held.release(cut);
             case JobEffect.Task task -> await(task, threads.run(task));
         }

@@ -2,6 +2,7 @@ package dev.kvorum.server.backup;
 
 import dev.kvorum.backup.Archive;
 import dev.kvorum.backup.Chain;
+import dev.kvorum.backup.FinishedAttempts;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.ring.BucketSettings;
 import java.util.List;
@@ -19,6 +20,8 @@ final class SharedArchive implements AutoCloseable {
     private final Queue<Chain> idle = new ConcurrentLinkedQueue<>();
     private @Nullable Archive archive;
     private @Nullable List<BucketSettings> buckets;
+    private @Nullable FinishedAttempts finished;
+    private int listedForCut;
 
     SharedArchive(Supplier<Archive> opening) {
         this.opening = opening;
@@ -43,6 +46,15 @@ final class SharedArchive implements AutoCloseable {
             buckets = archive().manifest(backup).buckets();
         }
         return buckets;
+    }
+
+    /** What the job had uploaded before the joint cut with this number. All its ranges share one listing. */
+    synchronized FinishedAttempts finishedBefore(BackupRef backup, int jointCut) {
+        if (finished == null || listedForCut < jointCut) {
+            finished = archive().finishedAttempts(backup);
+            listedForCut = jointCut;
+        }
+        return finished;
     }
 
     /** Lends a chain that no other thread uses. All ranges of a job name the same backup. */

@@ -4,7 +4,9 @@ import dev.kvorum.backup.Archive;
 import dev.kvorum.backup.Chain;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Contents;
+import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.backup.restore.Tally;
@@ -12,6 +14,7 @@ import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.keys.backup.BackupFiles;
 import dev.kvorum.keys.backup.BackupSettings;
@@ -74,10 +77,6 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 store.archive().delete(backups);
                 yield new JobInput.Done(id);
             }
-            case JobEffect.DeleteRanges(long id, var backup, var ranges) -> {
-                store.archive().deleteRanges(backup, ranges);
-                yield new JobInput.Done(id);
-            }
             case JobEffect.TakeRange take ->
                 store.withChain(take.backup().parentRef().orElse(null), parent -> take(take, parent, errand));
             case JobEffect.ReadRange read -> store.withChain(read.backup(), chain -> read(read, store, chain, errand));
@@ -87,12 +86,16 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
     }
 
     /** Uploads a cut that was taken, and leaves its snapshot open. Throws {@link BackupFailure}. */
-    static JobInput.Result upload(JobEffect.UploadCut task, Cuts.Asked cut, SharedArchive store, Errand errand) {
+    static JobInput.Result upload(
+            JobEffect.UploadCut task, int jointCut, Cuts.Asked cut, SharedArchive store, Errand errand) {
         var taken = (CutResult.Taken) cut.end().join().result();
         SlotExport export = Objects.requireNonNull(cut.end().join().export());
+        BackupRef backup = task.backup().ref();
+        SlotRange slots = cut.order().slots();
+        Optional<StoredRange> earlier = store.finishedBefore(backup, jointCut).furthest(slots);
         Chain.Written written = store.withChain(
                 task.backup().parentRef().orElse(null),
-                parent -> parent.write(task.backup().ref(), cut.order().slots(), export, taken.wallMs(), errand));
+                parent -> parent.write(backup, slots, export, taken.wallMs(), earlier.orElse(null), errand));
         return new JobInput.Taken(task.task(), written.range(), written.clientKeys(), taken.extent());
     }
 

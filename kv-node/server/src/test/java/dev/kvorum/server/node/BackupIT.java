@@ -4,6 +4,9 @@ import static dev.kvorum.server.node.LoopbackNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.backup.job.JointCut;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.CrossSlot;
@@ -11,6 +14,7 @@ import dev.kvorum.core.ring.Feature;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -133,9 +137,7 @@ class BackupIT {
         try (var s3 = new RefusingS3(site.store, "PUT", 503, "ServiceUnavailable")) {
             site.use(s3.settings());
             site.await("backups", order, seen -> seen.encode().contains("store_unavailable"));
-            JointCut first = jointCut();
-            site.nodes.restart(first.sources().containsValue(site.nodes.id(1)) ? 1 : 2);
-            awaitTrue("all shards are cut again", () -> jointCut().number() > first.number());
+            losePinAfterAnUpload(s3);
             site.useDirectory();
             id = site.job("backups", order, "completed").getString("id");
         } finally {
@@ -143,6 +145,7 @@ class BackupIT {
             transfers.join();
         }
 
+        assertThat(site.store.resolve(new BackupRef("it", id).manifest())).content().contains("\"earlier\"");
         String accounts = IntStream.range(0, ACCOUNTS).mapToObj(n -> " a" + n).collect(Collectors.joining());
         assertThat(site.ask(BANK, "DEL" + accounts)).startsWith(":");
         site.job("restores", JsonObject.of("name", "transfers", "backup", id, "bucket", "bank"), "completed");
@@ -171,15 +174,20 @@ class BackupIT {
         }
     }
 
-    private JointCut jointCut() {
-        return site.nodes
-                .server(0)
-                .process()
-                .ownCluster()
-                .authority()
-                .state()
-                .jobs()
-                .cut();
+    /** Node 0 serves the transfers, so another one restarts. */
+    private void losePinAfterAnUpload(RefusingS3 s3) throws Exception {
+        JointCut first = jobs().cut();
+        int node = first.sources().containsValue(site.nodes.id(1)) ? 1 : 2;
+        int shard = List.copyOf(first.sources().values()).indexOf(site.nodes.id(node));
+        String stuck = "/" + StoredRange.stem(jobs().ranges().get(shard));
+        s3.writable = path -> !path.contains(stuck);
+        awaitTrue("a range has files", () -> jobs().reports().values().stream().anyMatch(done -> done.bytes() > 0));
+        site.nodes.restart(node);
+        awaitTrue("all shards are cut again", () -> jobs().cut().number() > first.number());
+    }
+
+    private Jobs jobs() {
+        return site.nodes.server(0).process().ownCluster().authority().state().jobs();
     }
 
     private JsonObject rehearse(String name, String phase) {

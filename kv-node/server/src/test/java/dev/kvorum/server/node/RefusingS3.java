@@ -3,22 +3,26 @@ package dev.kvorum.server.node;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A read-only S3 server on loopback that shows a directory as the bucket {@code b}, and refuses some methods. */
+/** An S3 server on loopback that shows a directory as the bucket {@code b}, and refuses some methods. */
 final class RefusingS3 implements AutoCloseable {
 
     /** The paths that clients have asked to delete. */
     final List<String> deletions = new CopyOnWriteArrayList<>();
+
+    /** The paths that clients may write even so. */
+    volatile Predicate<String> writable = _ -> false;
 
     private final HttpServer server =
             HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
@@ -27,9 +31,15 @@ final class RefusingS3 implements AutoCloseable {
     RefusingS3(Path directory, String methods, int status, String code) throws IOException {
         this.directory = directory;
         server.createContext("/", call -> {
-            call.getRequestBody().transferTo(OutputStream.nullOutputStream());
-            if (call.getRequestMethod().equals("DELETE")) {
-                deletions.add(call.getRequestURI().getPath());
+            byte[] body = call.getRequestBody().readAllBytes();
+            String path = call.getRequestURI().getPath();
+            if (call.getRequestMethod().equals("PUT") && writable.test(path)) {
+                Path file = directory.resolve(path.substring("/b/".length()));
+                Files.createDirectories(file.getParent());
+                Files.move(Files.write(directory.resolveSibling("upload"), body), file, StandardCopyOption.ATOMIC_MOVE);
+                answer(call, 200, "");
+            } else if (call.getRequestMethod().equals("DELETE")) {
+                deletions.add(path);
                 answer(call, 200, "");
             } else if (methods.contains(call.getRequestMethod())) {
                 answer(call, status, "<Error><Code>" + code + "</Code></Error>");

@@ -118,11 +118,6 @@ final class Archive {
                 .retainAll(order.attempts().values());
     }
 
-    void deleteRanges(BackupRef ref, List<StoredRange> ranges) {
-        Map<Long, Upload> attempts = files.getOrDefault(ref, new TreeMap<>());
-        ranges.forEach(range -> attempts.remove(range.attempt()));
-    }
-
     void deleteManifest(BackupRef ref) {
         manifests.remove(ref);
     }

@@ -156,7 +156,6 @@ final class JobShell implements Leading.Listener {
                 Pins.tell(node, new ReplicationInput.CutDropped(cut, held(cut).order.shard()));
                 held.remove(cut);
             }
-            case JobEffect.DeleteRanges order -> ask(order.task(), () -> deleteRanges(order));
             case JobEffect.ReadRange order -> ask(order.task(), () -> read(order));
             case JobEffect.Abandon(long task) -> abandoned.add(task);
         }
@@ -172,12 +171,6 @@ final class JobShell implements Leading.Listener {
         } else {
             upload(task, backup, cut.order.slots(), (CutResult.Taken) cut.result, cut.stored);
         }
-    }
-
-    private JobInput deleteRanges(JobEffect.DeleteRanges order) {
-        archive.deleteRanges(order.backup(), order.ranges());
-        checker.onDeleted();
-        return new JobInput.Done(order.task());
     }
 
     private JobInput check(long task, BackupRef ref) {

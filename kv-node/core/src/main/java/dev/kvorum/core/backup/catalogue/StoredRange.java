@@ -7,20 +7,34 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * What one source has uploaded for one range of slots.
  *
  * @param attempt a random number in the names of the files, so that two sources never overwrite each other
  * @param keyId names the key that encrypts the files; empty if none does
- * @param files the hash list, then the pieces in order; none if nothing has changed since the parent
+ * @param files the hash list, then the pieces in order; none if nothing has changed since what it builds on
+ * @param earlier the attempts of the same backup on which this one builds as on the parent, oldest first. Their own
+ *     lists of earlier attempts are empty
  */
-public record StoredRange(SlotRange slots, long attempt, Contents contents, String keyId, List<StoredFile> files) {
+public record StoredRange(
+        SlotRange slots,
+        long attempt,
+        Contents contents,
+        String keyId,
+        List<StoredFile> files,
+        List<StoredRange> earlier) {
 
     public StoredRange {
         files = List.copyOf(files);
+        earlier = List.copyOf(earlier);
         Checks.requireRange("keys", contents.keys(), 0, 1L << 40);
         Checks.requireRange("bytes", contents.bytes(), 0, Long.MAX_VALUE);
+    }
+
+    public StoredRange(SlotRange slots, long attempt, Contents contents, String keyId, List<StoredFile> files) {
+        this(slots, attempt, contents, keyId, files, List.of());
     }
 
     public static StoredRange read(WireReader in) {
@@ -29,7 +43,8 @@ public record StoredRange(SlotRange slots, long attempt, Contents contents, Stri
                 in.getLong(),
                 new Contents(in.getVar(), in.getLong(), in.getVar(), in.getLong()),
                 in.getText(),
-                Bootstrap.readList(in, StoredFile.SHA_BYTES, StoredFile::read));
+                Bootstrap.readList(in, StoredFile.SHA_BYTES, StoredFile::read),
+                Bootstrap.readList(in, Long.BYTES, StoredRange::read));
     }
 
     public void write(WireWriter out) {
@@ -37,6 +52,20 @@ public record StoredRange(SlotRange slots, long attempt, Contents contents, Stri
         out.putLong(attempt).putVar(contents.keys()).putLong(contents.hash()).putVar(contents.bytes());
         out.putLong(contents.highestHlc()).putText(keyId).putVar(files.size());
         files.forEach(file -> file.write(out));
+        out.putVar(earlier.size());
+        earlier.forEach(range -> range.write(out));
+    }
+
+    public StoredRange withEarlier(List<StoredRange> attempts) {
+        return new StoredRange(slots, attempt, contents, keyId, files, attempts);
+    }
+
+    /** The earlier attempts and then this one, each on its own. Those without files are left out. */
+    public List<StoredRange> attempts() {
+        return files.isEmpty()
+                ? earlier
+                : Stream.concat(earlier.stream(), Stream.of(withEarlier(List.of())))
+                        .toList();
     }
 
     /** The name of the file at this place of {@link #files}. */
@@ -46,10 +75,17 @@ public record StoredRange(SlotRange slots, long attempt, Contents contents, Stri
 
     /** How the names of an attempt's files begin. */
     public static String stem(SlotRange slots, long attempt) {
-        return String.format(Locale.ROOT, "%04d-%04d.%016x.", slots.first(), slots.end() - 1, attempt);
+        return stem(slots) + String.format(Locale.ROOT, "%016x.", attempt);
     }
 
+    /** How the names of all files of a range begin. */
+    public static String stem(SlotRange slots) {
+        return String.format(Locale.ROOT, "%04d-%04d.", slots.first(), slots.end() - 1);
+    }
+
+    /** Includes the earlier attempts. */
     public long storedBytes() {
-        return files.stream().mapToLong(StoredFile::sizeBytes).sum();
+        return files.stream().mapToLong(StoredFile::sizeBytes).sum()
+                + earlier.stream().mapToLong(StoredRange::storedBytes).sum();
     }
 }

@@ -3,7 +3,6 @@ package dev.kvorum.core.node.backup;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Heading;
-import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.lane.cut.CutOrder;
@@ -49,14 +48,14 @@ public sealed interface JobEffect {
     /** Answers {@link JobInput.CutWaits}. A cut is named by the task of its {@link HoldCut}. */
     record ResumeCut(long cut) implements JobEffect {}
 
-    /** Uploads the snapshot under a new attempt id: {@code Taken}. It can be repeated after a failure. */
+    /**
+     * Uploads what earlier attempts lack of the snapshot, under a new attempt id: {@code Taken}. It can be repeated
+     * after a failure.
+     */
     record UploadCut(long task, Subject backup, long cut) implements Task {}
 
     /** Ends the cut, or releases its snapshot. Follows each {@link HoldCut} once. */
     record ReleaseCut(long cut) implements JobEffect {}
-
-    /** Deletes the files of attempts that no manifest can name: {@code Done}. */
-    record DeleteRanges(long task, BackupRef backup, List<StoredRange> ranges) implements Task {}
 
     /** Reads and checks a range, and writes the selected keys, if any, into the cluster: {@code RangeRead}. */
     record ReadRange(long task, BackupRef backup, SlotRange slots, JobOrder.@Nullable Selection selection)

@@ -56,7 +56,6 @@ public final class JobRunner implements Machine<JobInput, JobEffect> {
             run = begin(assignment, new Lead(desk, assignment, purge));
         } else if (run != null && run.cuts().number != desk.jobs().cut().number()) {
             run.ranges().abandon();
-            run.ranges().deleteUploads();
             run.cuts().releaseAll();
             run = begin(run.assignment(), run.lead());
         }

@@ -1,8 +1,6 @@
 package dev.kvorum.core.node.backup;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
-import dev.kvorum.core.backup.catalogue.BackupRef;
-import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -41,7 +39,6 @@ final class Ranges {
     private final Map<Long, Integer> rangeByTask = new TreeMap<>();
     private final ArrayDeque<Integer> queue = new ArrayDeque<>();
     private final List<RangeReport> unreported = new ArrayList<>();
-    private final List<StoredRange> uploads = new ArrayList<>();
 
     /** This node takes the ranges among whose sources it has at most this place. */
     private long lastPlace;
@@ -88,14 +85,6 @@ final class Ranges {
 
     void abandon() {
         rangeByTask.keySet().forEach(desk::abandon);
-    }
-
-    /** Called when the backup has begun again. What this misses is deleted when the backup ends. */
-    void deleteUploads() {
-        if (!uploads.isEmpty()) {
-            BackupRef backup = assignment.job().subject().ref();
-            var _ = desk.start(task -> new JobEffect.DeleteRanges(task, backup, List.copyOf(uploads)), _ -> {});
-        }
     }
 
     private JointCut joint() {
@@ -172,7 +161,6 @@ final class Ranges {
         rangeByTask.remove(result.task());
         switch (result) {
             case JobInput.Taken(var _, var stored, long clientKeys, var extent) -> {
-                uploads.add(stored);
                 cuts.onUploaded(range);
                 onDone(new RangeReport(
                         range, clientKeys, stored.storedBytes(), extent == Extent.WHOLE ? 0 : 1, stored.attempt()));

@@ -46,18 +46,16 @@ class JointCutTest {
     }
 
     @Test
-    void aRestartWithAPinTakesAllRangesAgainAndDeletesTheOldFiles() {
+    void aRestartWithAPinTakesAllRangesAgain() {
         declareBucket();
         String id = stuckAtShardZero();
         NodeId source = nodes.home(0);
-        int ofOthers = SHARDS - 1 - Collections.frequency(nodes.sources.values(), source);
         nodes.fault = Fault.NONE;
         nodes.restart(source);
         nodes.pass(2);
         nodes.change(new JobChange.Report(id, 1, List.of(new RangeReport(0, 9, 9, 0, 9))));
 
         assertThat(nodes.jobs().reports()).isEmpty();
-        assertThat(nodes.deletedRanges).isEqualTo(ofOthers);
         assertAllTakenAgain(id);
     }
 
@@ -197,7 +195,6 @@ class JointCutTest {
         declareBucket();
 
         assertAllTakenAgain(id);
-        assertThat(nodes.deletedRanges).isEqualTo(SHARDS - 1);
     }
 
     @Test

@@ -54,7 +54,6 @@ final class Runners {
     /** The shards whose intents stay. */
     final Set<Integer> undrained = new TreeSet<>();
 
-    int deletedRanges;
     Fault fault = Fault.NONE;
     int faults;
     long keepMs = Long.MAX_VALUE;
@@ -185,7 +184,6 @@ final class Runners {
                 manifests.put(write.heading().ref().id(), manifest(write));
             case JobEffect.Delete(var _, var refs) -> refs.forEach(this::delete);
             case JobEffect.ReadRange read -> result = new JobInput.RangeRead(read.task(), 1, 1, 0, 0);
-            case JobEffect.DeleteRanges order -> deletedRanges += order.ranges().size();
             case JobEffect.HoldCut(long id, var order) -> {
                 steps.add("catch up");
                 held.put(Map.entry(node, id), new Held(order, false));
