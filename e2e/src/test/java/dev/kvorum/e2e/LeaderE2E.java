@@ -8,6 +8,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.e2e.leader.CrossSlotLoad;
 import dev.kvorum.e2e.leader.LeaderLoad;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Kills, pauses, adds and removes nodes of {@code examples/leader.yaml} under a {@link LeaderLoad}. A failover is
- * measured as the longest wait of a client's increment around the fault.
+ * measured as the longest wait of a client's increment around the fault. The short test adds a {@link CrossSlotLoad}.
  */
 @Needs({Ability.KILL_NODE, Ability.FREEZE_NODE, Ability.POD_NETWORK})
 @Order(Grounds.AFTER_DEMO)
@@ -45,11 +46,15 @@ class LeaderE2E {
     @Test
     void aPauseAndAKillBreakNoPromise() throws IOException {
         try (ScaledCluster cluster = found(16);
-                LeaderLoad load = new LeaderLoad(cluster.readyDoors(), BUCKET)) {
+                LeaderLoad load = new LeaderLoad(cluster.readyDoors(), BUCKET);
+                CrossSlotLoad acrossSlots = new CrossSlotLoad(cluster::nodes, "spread", 1)) {
             load.awaitIncrements(A_WHILE);
+            acrossSlots.awaitProgress();
             pause("pause", cluster.nodes().getFirst(), load);
             kill(cluster.nodes().getLast(), load);
             load.endUnharmed();
+            acrossSlots.awaitProgress();
+            acrossSlots.endUnharmed();
             reportFailovers(load);
         }
     }
@@ -74,7 +79,9 @@ class LeaderE2E {
     }
 
     private ScaledCluster found(int shards) throws IOException {
-        return ScaledCluster.small(ground, Files.readString(ground.home().resolve("examples/leader.yaml")), shards);
+        String example = Files.readString(ground.home().resolve("examples/leader.yaml"));
+        String spread = "  - {name: spread, mode: leader, crossSlot: true, scripts: true}\n";
+        return ScaledCluster.small(ground, example + spread, shards);
     }
 
     private void disturbUntil(long endNs, ScaledCluster cluster, LeaderLoad load) {

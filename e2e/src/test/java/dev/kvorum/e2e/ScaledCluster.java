@@ -161,12 +161,12 @@ final class ScaledCluster implements AutoCloseable {
 
     /** The addresses of the nodes that are ready now. */
     List<String> readyNodes() {
-        List<String> ready = nodes.stream()
-                .filter(node ->
-                        ask(node, "/health/ready").path("status").asText().equals("ok"))
-                .map(Node::address)
-                .toList();
+        List<String> ready = nodes.stream().filter(this::isReady).map(Node::address).toList();
         return ready.isEmpty() ? firstDoors : ready;
+    }
+
+    boolean isReady(Node node) {
+        return ask(node, "/health/ready").path("status").asText().equals("ok");
     }
 
     /** Whether the first node holds this one to be dead. */

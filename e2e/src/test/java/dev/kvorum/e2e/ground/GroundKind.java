@@ -30,7 +30,11 @@ enum GroundKind {
                     Ability.SIX_NODES,
                     Ability.ZONE_AWAY,
                     Ability.KILL_OPERATOR);
-            if (Shell.has("tcpdump") && "root".equals(System.getProperty("user.name"))) {
+            boolean isRoot = "root".equals(System.getProperty("user.name"));
+            if (isRoot && Shell.has("nft") && Shell.has("gcc")) {
+                plain.add(Ability.LOOPBACK_FILTER);
+            }
+            if (isRoot && Shell.has("tcpdump")) {
                 plain.add(Ability.CAPTURE);
             }
             return plain;

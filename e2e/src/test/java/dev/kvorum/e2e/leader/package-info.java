@@ -1,4 +1,4 @@
-/** Applications that use a leader bucket through the Java client, each with the check of what it was promised. */
+/** Applications that use a leader bucket, each with the check of what it was promised. */
 @NullMarked
 package dev.kvorum.e2e.leader;
 

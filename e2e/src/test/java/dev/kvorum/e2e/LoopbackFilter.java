@@ -1,0 +1,52 @@
+package dev.kvorum.e2e;
+
+import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.Shell;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.StringJoiner;
+
+/**
+ * Partitions the network between nodes of the stand-in with an nftables table of its own, until it is closed. Clients
+ * and the operator still reach all nodes. The entries expire, in case the test is killed.
+ */
+final class LoopbackFilter implements AutoCloseable {
+
+    private static final String TABLE = "table ip kvorum_e2e";
+
+    LoopbackFilter(List<Node> oneSide, List<Node> otherSide) {
+        StringJoiner pairs = new StringJoiner(", ");
+        for (Node one : oneSide) {
+            for (Node other : otherSide) {
+                pairs.add("%1$s . %2$s, %2$s . %1$s".formatted(address(one), address(other)));
+            }
+        }
+        Shell.run("nft", """
+                add %1$s {
+                  set cut { type ipv4_addr . ipv4_addr; timeout 3m; elements = { %2$s }; }
+                  chain input { type filter hook input priority 0; ip saddr . ip daddr @cut drop; }
+                }""".formatted(TABLE, pairs)).mustSucceed();
+    }
+
+    /** Builds the library that the nodes need in {@code LD_PRELOAD}. Without it, packets do not show their sender. */
+    static Path buildLibrary(Path home) {
+        // The stand-in would redirect a path under /tmp into the pod's volume.
+        Path library = home.resolve("e2e/target/own-address.so");
+        Shell.run("gcc", "-shared", "-fPIC", "-o", library.toString(), home + "/e2e/src/test/resources/own-address.c")
+                .mustSucceed();
+        return library;
+    }
+
+    private static String address(Node node) {
+        if (!InetAddress.ofLiteral(node.address()).isLoopbackAddress()) {
+            throw new IllegalArgumentException(node + " is not on loopback");
+        }
+        return node.address();
+    }
+
+    @Override
+    public void close() {
+        Shell.run("nft", "delete " + TABLE).mustSucceed();
+    }
+}
