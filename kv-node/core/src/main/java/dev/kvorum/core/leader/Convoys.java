@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 final class Convoys {
 
     private static final int MAX_REQUESTS = 64;
-    private static final int MAX_WEIGHT = 1_000;
-    private static final int MAX_BYTES = 1 << 20;
+    private static final int MAX_WEIGHT = 2_000;
+    private static final int MAX_BYTES = 4 << 20;
 
     private record Committed(Convoy convoy, long round) {}
 

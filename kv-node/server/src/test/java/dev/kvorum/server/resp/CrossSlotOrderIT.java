@@ -49,6 +49,14 @@ class CrossSlotOrderIT extends RespTalk {
     }
 
     @Test
+    void keysThatSeveralCommandsNameCountOnce() {
+        use(CrossSlot.ORDER_BY_CONNECTION);
+        failWhen(_ -> false, DOWN);
+        pipelined("SET a 1" + "; SUNION b c d e f".repeat(40), 1);
+        assertThat(weights).containsExactly(1, 200);
+    }
+
+    @Test
     void aLoneCommandIsAPlainOperation() {
         use(CrossSlot.ORDER_BY_CONNECTION);
         says("SET a 1", "+OK\r\n");

@@ -1,16 +1,20 @@
 package dev.kvorum.server.resp.order;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.value.TransactionKeys;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +25,12 @@ public final class JoinedRequest implements KeyOrder.Turn {
 
     private static final int MAX_WEIGHT = 128;
     private static final int MAX_BYTES = 262_144;
+
+    /** The scripts of a queue name the same keys again and again, and across slots only a new key costs a trip. */
+    private static final int MAX_WEIGHT_ACROSS_SLOTS = 1_000;
+
+    /** Each call carries the text of its script. */
+    private static final int MAX_BYTES_ACROSS_SLOTS = 960 << 10;
 
     /** Up to so many requests cost less one after another than as a transaction across their slots. */
     private static final int MAX_APART = 4;
@@ -77,12 +87,20 @@ public final class JoinedRequest implements KeyOrder.Turn {
 
     private List<JoinedRequest> gather() {
         List<JoinedRequest> all = new ArrayList<>();
+        boolean spansSlots = !isInSlotOf(this);
+        Set<Key> keys = new HashSet<>();
         long bytes = 0;
         int weight = 0;
         for (JoinedRequest each = this; each != null; each = each.next) {
             bytes += each.request.operation().sizeBytes();
             weight += each.request.operation().weight();
-            if (bytes > MAX_BYTES || weight > MAX_WEIGHT) {
+            if (spansSlots) {
+                keys.addAll(Programs.named(each.request.key(), each.request.operation()));
+            }
+            boolean fits = spansSlots
+                    ? bytes <= MAX_BYTES_ACROSS_SLOTS && weight <= MAX_WEIGHT_ACROSS_SLOTS && keys.size() <= MAX_WEIGHT
+                    : bytes <= MAX_BYTES && weight <= MAX_WEIGHT;
+            if (!fits) {
                 break;
             }
             all.add(each);
