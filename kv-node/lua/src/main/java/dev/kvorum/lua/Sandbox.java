@@ -32,6 +32,7 @@ final class Sandbox {
     private static final int GC_SET_SPEED = 7;
 
     private static final byte[] PRELUDE = NativeLibrary.resource("sandbox.lua");
+    private static final String SCRIPT = "script (new function)";
     private static final Cleaner CLEANER = Cleaner.create();
     private static final ThreadLocal<@Nullable Sandbox> RUNNING = new ThreadLocal<>();
     private static final long FUNCTION =
@@ -51,6 +52,9 @@ final class Sandbox {
 
     /** For each text, the place of its function in the registry. */
     private final Map<Source, Integer> compiled = new HashMap<>();
+
+    /** The names of the compiled scripts that have failed. Across slots, many runs fail for a key that they lack. */
+    private final Map<Integer, String> shaByPlace = new HashMap<>();
 
     private long textBytes;
     private MemorySegment unread = MemorySegment.NULL;
@@ -134,8 +138,12 @@ final class Sandbox {
 
     /** Pushes the script as a function. */
     Answer compile(byte[] text) {
-        compile(new Source("user_script", new String(text, ISO_8859_1)), "script (new function)");
+        compile(scriptOf(text), SCRIPT);
         return Answer.OK;
+    }
+
+    private static Source scriptOf(byte[] text) {
+        return new Source("user_script", new String(text, ISO_8859_1));
     }
 
     private void compile(Source source, String what) {
@@ -179,10 +187,12 @@ final class Sandbox {
     }
 
     Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments) {
-        compile(text);
+        Source source = scriptOf(text);
+        compile(source, SCRIPT);
         setGlobal("KEYS", keys);
         setGlobal("ARGV", arguments);
-        return answer(0, () -> ScriptTexts.sha(text));
+        int place = Objects.requireNonNull(compiled.get(source));
+        return answer(0, () -> shaByPlace.computeIfAbsent(place, _ -> ScriptTexts.sha(text)));
     }
 
     /** Runs the text of a library, and keeps the function with this name until the end of the work. */
