@@ -62,7 +62,7 @@ final class Attempt {
                 named.add(receipt);
             }
         }
-        keys.add(named);
+        keys.begin(named, leader.shared.recentPages.of(convoy.first));
     }
 
     /** Charges the locked objects and the last run's results. Returns false if the attempt has ended for that. */
@@ -145,6 +145,7 @@ final class Attempt {
             convoy.sharesLocks = false;
             convoy.restart();
         } else {
+            leader.shared.recentPages.note(convoy.first, last.usedPages());
             new Vote(leader, convoy, this, last).begin();
         }
     }

@@ -57,6 +57,7 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
 
     private final List<Member> members = new ArrayList<>();
     private final Map<Key, KvObject> locked;
+    private final Map<Key, KvObject> pages = new LinkedHashMap<>(0);
     private final long memoryBytes;
     private final boolean findsExpired;
     private volatile int current;
@@ -88,6 +89,16 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
         return results.size() == members.size()
                 && missing.stream()
                         .allMatch(key -> Objects.requireNonNull(locked.get(key)).newest(0) == null);
+    }
+
+    /** The pages that it has read or written. */
+    Map<Key, KvObject> usedPages() {
+        changes.forEach((key, object) -> {
+            if (Orphans.pageOf(key) != null) {
+                pages.put(key, object);
+            }
+        });
+        return pages;
     }
 
     @Override
@@ -142,7 +153,11 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
 
     private @Nullable KvObject load(Key key) {
         KvObject object = known(key);
-        if (object != null || Orphans.pageOf(key) != null) {
+        boolean isPage = Orphans.pageOf(key) != null;
+        if (object != null && isPage) {
+            pages.put(key, object);
+        }
+        if (object != null || isPage) {
             return object;
         }
         missing.add(key);

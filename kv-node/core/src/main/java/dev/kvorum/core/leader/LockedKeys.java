@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.TransactionAnswer;
 import dev.kvorum.core.request.TransactionAnswer.Locked;
@@ -12,6 +13,7 @@ import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -65,6 +67,10 @@ final class LockedKeys {
     private final Convoy convoy;
     private final Attempt attempt;
     private final ArrayDeque<Part> toAsk = new ArrayDeque<>();
+    
+    /** By their slots, the pages that were read ahead. They may belong to a key that is not locked. */
+    private final Map<Integer, List<Key>> readAhead = new HashMap<>(0);
+
     private int awaited;
     private long begunMs;
     private long begunTime;
@@ -89,8 +95,32 @@ final class LockedKeys {
         return latestTime > Hlc.plus(begunTime, LATE_MS);
     }
 
+    /** Gets the named keys, and after them those of the likely pages that lie in their slots. */
+    void begin(Set<Key> named, List<Key> likely) {
+        named.forEach(key -> slots.add(key.slot()));
+        List<Key> all = new ArrayList<>(named);
+        for (Key page : likely) {
+            if (slots.contains(page.slot())) {
+                readAhead.computeIfAbsent(page.slot(), _ -> new ArrayList<>()).add(page);
+                all.add(page);
+            }
+        }
+        get(all);
+    }
+
     /** Gets these further keys and pages, and then calls {@link Attempt#onLocked}. */
     void add(Set<Key> keys) {
+        for (Key key : keys) {
+            // Rule T3: its pages may have changed since they were read.
+            List<Key> doubtful = Orphans.pageOf(key) == null ? readAhead.remove(key.slot()) : null;
+            if (doubtful != null) {
+                doubtful.forEach(objects::remove);
+            }
+        }
+        get(keys);
+    }
+
+    private void get(Collection<Key> keys) {
         begunMs = leader.here.nowMs();
         begunTime = leader.rounds.nextTime();
         latestTime = begunTime;

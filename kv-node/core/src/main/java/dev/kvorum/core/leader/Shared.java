@@ -50,6 +50,7 @@ final class Shared {
 
     final JournalRoom room;
     final ConvoyMemory convoyMemory;
+    final RecentPages recentPages = new RecentPages();
     final SpilledAnswers answers = new SpilledAnswers(this);
 
     long publishingBytes;

@@ -10,6 +10,7 @@ import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CrossSlot;
+import dev.kvorum.core.ring.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -217,6 +218,23 @@ class TransactionsTest {
                 .mapToObj(_ -> submit("EXISTS" + repeated(20, " key#")))
                 .toList();
         assertThat(reads).map(this::answer).containsOnly("20");
+    }
+
+    @Test
+    void pagesAreReadAheadButCountOnlyUnderTheLockOfTheirKey() {
+        call("HSET {b}hash" + repeated(2_000, " field# old"));
+        call("RPUSH a hash");
+        String sort = "SORT a BY nosort GET {b}*->field7 STORE b";
+        call(sort);
+        List<TransactionMessage> first = new ArrayList<>();
+        nodes.withholds = message -> message.keys().contains(ThreeLanes.key("{b}hash")) || !first.add(message);
+        long again = submit(sort);
+        nodes.run(20);
+        assertThat(first).anyMatch(message -> message.keys().stream().anyMatch(Key::isHidden));
+        call("HSET {b}hash field7 new");
+        deliver();
+        assertThat(answer(again)).isEqualTo("1");
+        assertThat(call("LINDEX b 0")).isEqualTo("new");
     }
 
     @Test
