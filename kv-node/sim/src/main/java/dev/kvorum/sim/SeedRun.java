@@ -412,6 +412,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         }
     }
 
+    @Override
+    public long delayUs(ReplicationMessage message) {
+        return led.delayUs(message);
+    }
+
     private static boolean isProbe(ReplicationMessage message) {
         return message instanceof ReplicationMessage.Probe || message instanceof ReplicationMessage.ProbeAnswer;
     }

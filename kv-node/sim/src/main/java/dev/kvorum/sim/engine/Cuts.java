@@ -74,11 +74,6 @@ public final class Cuts {
         forAWhile(List.of(new Way(node, other), new Way(other, node)), dice.of(100, 600, 3_000));
     }
 
-    /** Holds back what one node sends to another, mostly too briefly for a failover. */
-    public void delay(int from, int to) {
-        forAWhile(List.of(new Way(from, to)), dice.of(40, 40, 500));
-    }
-
     public void flap(int node) {
         int other = dice.below(nodes);
         List<Way> ways = List.of(new Way(node, other), new Way(other, node));

@@ -2,6 +2,7 @@ package dev.kvorum.sim.leader;
 
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.course.Blows;
@@ -36,7 +37,7 @@ final class Ambushes {
         this.roundsPerMille = dice.of(0, 2, 8) / (world.isCrossSlot() ? 4 : 1);
         this.failedReadsPerMille = dice.of(0, 0, 0, 700);
         this.transactionsPerMille = world.isCrossSlot() ? dice.of(0, 2, 8) : 0;
-        this.commitsPerMille = world.isCrossSlot() ? dice.of(0, 80, 300) : 0;
+        this.commitsPerMille = world.isCrossSlot() ? dice.of(50, 200, 400) : 0;
     }
 
     void onSent(Node node, int to, ReplicationMessage message) {
@@ -58,8 +59,8 @@ final class Ambushes {
     }
 
     /**
-     * Strikes a coordinator or a participant between the steps of a transaction. A commit is also delayed, or no client
-     * could overtake it, or repeated through a broken link.
+     * Strikes a coordinator or a participant between the steps of a transaction. A commit is also repeated through a
+     * broken link.
      */
     void onRequest(Node node, int slot, TransactionMessage message) {
         NodeId home = blows.areOver() ? null : node.home(node.ring().shardOf(slot));
@@ -69,13 +70,16 @@ final class Ambushes {
         Node other = world.nodes().get(world.indexOf(home));
         if (dice.chance(transactionsPerMille)) {
             blows.after(dice.of(0, 1, 5, 20), () -> strike(dice.chance(500) ? node : other));
-        } else if (other != node && message instanceof TransactionMessage.Commit && dice.chance(commitsPerMille)) {
-            if (dice.chance(850)) {
-                cuts.delay(node.index(), other.index());
-            } else {
-                blows.after(dice.of(0, 1, 5), () -> node.breakLinks(other.index()));
-            }
+        } else if (other != node && message instanceof TransactionMessage.Commit && dice.chance(commitsPerMille / 10)) {
+            blows.after(dice.of(0, 1, 5), () -> node.breakLinks(other.index()));
         }
+    }
+
+    /** A commit leaves together with the client's answer, so without a delay no client could overtake it. */
+    long delayUs(ReplicationMessage message) {
+        boolean isCommit = message instanceof ReplicationMessage.Forward forward
+                && forward.request().operation() instanceof Operation.Participate(TransactionMessage.Commit _);
+        return isCommit && !blows.areOver() && dice.chance(commitsPerMille) ? dice.of(20_000, 100_000, 400_000) : 0;
     }
 
     private void strike(Node victim) {

@@ -186,6 +186,10 @@ public final class LeaderRun {
         }
     }
 
+    public long delayUs(ReplicationMessage message) {
+        return ambushes == null ? 0 : ambushes.delayUs(message);
+    }
+
     public void onRebuilt(Node node, int shard, long epoch) {
         if (knowsBucket(node)) {
             journals.onRebuilt(node, shard, epoch);

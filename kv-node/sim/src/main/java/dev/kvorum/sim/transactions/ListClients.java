@@ -51,7 +51,7 @@ final class ListClients {
         requests = run.requests(dice.of(300, 1_000, 2_000));
         mix = new ListMix(dice.split());
         watchesPerMille = dice.of(0, 100, 300);
-        followUpsPerMille = dice.of(0, 300, 700);
+        followUpsPerMille = dice.of(100, 400, 800);
         for (int left = dice.of(4, 4, 6, 12); left > 0; left--) {
             tags.add(tags.size() > 1 && dice.chance(200) ? dice.pick(tags) : "{t" + dice.below(50) + "}");
         }
@@ -112,7 +112,7 @@ final class ListClients {
 
     /** Looks at a key whose participant may not have heard of the commit yet. */
     private void followUp(ListHistory lists, String name) {
-        if (dice.chance(300)) {
+        if (dice.chance(500)) {
             Watcher.glanceAt(requests.key(name), world, run.histories, dice.split());
         } else {
             ListRequest read = lists.add(nowUs());
@@ -222,7 +222,11 @@ final class ListClients {
                 onReply(request, reply);
             }
             if (request.hasCommitted() && !request.appends.isEmpty() && dice.chance(followUpsPerMille)) {
-                run.later(1, () -> followUp(lists, dice.pick(List.copyOf(request.appends))));
+                run.later(
+                        1,
+                        () -> request.appends.stream()
+                                .filter(name -> !name.equals(request.firstKey()))
+                                .forEach(name -> followUp(lists, name)));
             }
             if (!request.isAnswered() && sent.id() != null && attempts < ATTEMPTS_WITH_ID) {
                 run.later(dice.between(0L, 300_000L), this::attempt);

@@ -411,6 +411,18 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private void send(NodeId to, ReplicationMessage message) {
         int peer = world.indexOf(to);
         world.witness().onSent(node, peer, message);
+        long delayUs = world.witness().delayUs(message);
+        if (delayUs == 0) {
+            addToFrame(peer, to, message);
+        } else {
+            node.later(delayUs, () -> {
+                addToFrame(peer, to, message);
+                flush();
+            });
+        }
+    }
+
+    private void addToFrame(int peer, NodeId to, ReplicationMessage message) {
         if (node.links().reaches(peer, to)) {
             frames[peer].add(message);
         }

@@ -57,6 +57,11 @@ public interface Witness {
     /** Called when a leader sends a message about a transaction to the leader of this slot, on whichever node. */
     default void onRequest(Node node, int slot, TransactionMessage message) {}
 
+    /** By how much this message alone is delayed, so that later ones overtake it. */
+    default long delayUs(ReplicationMessage message) {
+        return 0;
+    }
+
     /** Called when a leader replaces an object before it has proposed it, so that no journal will show it. */
     default void onReplacedInRound(Key key, KvObject object) {}
 
