@@ -17,6 +17,7 @@ import dev.kvorum.sim.load.LeaderRequests;
 import dev.kvorum.sim.watch.Watcher;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
+import dev.kvorum.sim.world.WorldSettings;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -41,6 +42,7 @@ final class ListClients {
     private final int idsPerMille;
     private final int watchesPerMille;
     private final int followUpsPerMille;
+    private final boolean stressesWatches;
     private @Nullable ListHistory history;
 
     ListClients(TransactionRun run, int idsPerMille, Dice dice) {
@@ -51,7 +53,8 @@ final class ListClients {
         requests = run.requests(dice.of(300, 1_000, 2_000));
         mix = new ListMix(dice.split());
         watchesPerMille = dice.of(0, 100, 300);
-        followUpsPerMille = dice.of(100, 400, 800);
+        stressesWatches = world.settings().flaws().area() == WorldSettings.Area.WATCH;
+        followUpsPerMille = stressesWatches ? 1_000 : dice.of(100, 400, 800);
         for (int left = dice.of(4, 4, 6, 12); left > 0; left--) {
             tags.add(tags.size() > 1 && dice.chance(200) ? dice.pick(tags) : "{t" + dice.below(50) + "}");
         }
@@ -112,7 +115,7 @@ final class ListClients {
 
     /** Looks at a key whose participant may not have heard of the commit yet. */
     private void followUp(ListHistory lists, String name) {
-        if (dice.chance(500)) {
+        if (stressesWatches || dice.chance(500)) {
             Watcher.glanceAt(requests.key(name), world, run.histories, dice.split());
         } else {
             ListRequest read = lists.add(nowUs());
