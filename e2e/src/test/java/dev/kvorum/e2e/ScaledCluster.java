@@ -161,7 +161,8 @@ final class ScaledCluster implements AutoCloseable {
 
     /** The addresses of the nodes that are ready now. */
     List<String> readyNodes() {
-        List<String> ready = nodes.stream().filter(this::isReady).map(Node::address).toList();
+        List<String> ready =
+                nodes.stream().filter(this::isReady).map(Node::address).toList();
         return ready.isEmpty() ? firstDoors : ready;
     }
 

@@ -79,7 +79,11 @@ final class Accounts {
         switch (random.nextInt(3)) {
             case 0 -> audit(client);
             case 1 -> checked("a script", client.call("EVAL", AUDIT, "0", Integer.toString(COUNT)));
-            default -> checked("MULTI", client.multi(KEYS.stream().map(key -> List.of("GET", key)).toList()));
+            default ->
+                checked(
+                        "MULTI",
+                        client.multi(
+                                KEYS.stream().map(key -> List.of("GET", key)).toList()));
         }
         return true;
     }

@@ -82,7 +82,11 @@ public final class CrossSlotLoad implements AutoCloseable {
         List<Throwable> failures = workers.stop();
         System.out.println("across slots, done: " + done + "\nin vain: " + inVain);
         assertAll(
-                () -> assertThat(failures.stream().map(Throwable::toString).distinct().limit(20)).isEmpty(),
+                () -> assertThat(failures.stream()
+                                .map(Throwable::toString)
+                                .distinct()
+                                .limit(20))
+                        .isEmpty(),
                 () -> untilAnswered(bucket, Accounts::audit),
                 () -> untilAnswered(bucket, lists::assertStrictlySerializable),
                 () -> untilAnswered(bucket, jobs::assertEachIdHasItsJob));

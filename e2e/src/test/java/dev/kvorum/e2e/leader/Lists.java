@@ -74,7 +74,8 @@ final class Lists {
                 .as("the planted stale read")
                 .isPresent();
         System.out.println("lists: " + all.size() + " transactions are strictly serializable, and not with one stale"
-                + " read; " + all.stream().filter(one -> one.ended() == ListHistory.NEVER).count() + " had no answer");
+                + " read; "
+                + all.stream().filter(one -> one.ended() == ListHistory.NEVER).count() + " had no answer");
     }
 
     private List<Step> plan(int steps, SplittableRandom random) {
@@ -138,6 +139,7 @@ final class Lists {
     }
 
     private static boolean wasAcknowledged(Append append, long beforeNs, List<Transaction> all) {
-        return all.stream().anyMatch(one -> one.ended() < beforeNs && one.steps().contains(append));
+        return all.stream()
+                .anyMatch(one -> one.ended() < beforeNs && one.steps().contains(append));
     }
 }

@@ -40,7 +40,8 @@ final class PipelinedJobs {
 
     /** Also covers the ids whose consumers were interrupted by a fault. */
     void assertEachIdHasItsJob(RoamingClient client) {
-        Said lists = client.multi(List.of(List.of("LRANGE", "queue", "0", "-1"), List.of("LRANGE", "taken", "0", "-1")));
+        Said lists =
+                client.multi(List.of(List.of("LRANGE", "queue", "0", "-1"), List.of("LRANGE", "taken", "0", "-1")));
         List<Long> listed = lists.elements().stream()
                 .flatMap(list -> RoamingClient.numbers(list).stream())
                 .toList();

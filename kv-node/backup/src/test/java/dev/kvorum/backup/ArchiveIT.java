@@ -112,7 +112,10 @@ class ArchiveIT {
             replica.put(IntStream.range(0, 100), 0);
             var _ = chain.write(heading.ref(), SlotRange.ALL, export, 0, Replica.FREELY);
             var second = chain.write(heading.ref(), SlotRange.ALL, export, 0, Replica.FREELY);
-            var _ = plain.complete(heading, Replica.BUCKETS, Map.of(SlotRange.ALL, second.range().attempt()));
+            var _ = plain.complete(
+                    heading,
+                    Replica.BUCKETS,
+                    Map.of(SlotRange.ALL, second.range().attempt()));
         }
         replica.put(IntStream.range(0, 100), 100);
 

@@ -67,7 +67,7 @@ final class LockedKeys {
     private final Convoy convoy;
     private final Attempt attempt;
     private final ArrayDeque<Part> toAsk = new ArrayDeque<>();
-    
+
     /** By their slots, the pages that were read ahead. They may belong to a key that is not locked. */
     private final Map<Integer, List<Key>> readAhead = new HashMap<>(0);
 

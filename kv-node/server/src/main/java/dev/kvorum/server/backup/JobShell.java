@@ -112,7 +112,8 @@ public final class JobShell implements BackupView {
             isPolling = true;
             context.owner().setTimer(CLOSING_POLL_MS, _ -> {
                 isPolling = false;
-                if (cluster.authority().state().jobs().cut().stage() != seen.cut().stage()) {
+                if (cluster.authority().state().jobs().cut().stage()
+                        != seen.cut().stage()) {
                     observe();
                 }
                 pollSoon();
@@ -163,7 +164,8 @@ public final class JobShell implements BackupView {
                 cluster.decide(0, command).onComplete(decided -> onDecided(task, decided.result()));
             case JobEffect.HoldCut task -> await(task, held.hold(task, () -> step(new JobInput.CutWaits(task.task()))));
             case JobEffect.ResumeCut(long cut) -> held.resume(cut);
-            case JobEffect.UploadCut task -> await(task, held.upload(task, seen.cut().number()));
+            case JobEffect.UploadCut task ->
+                await(task, held.upload(task, seen.cut().number()));
             case JobEffect.ReleaseCut(long cut) -> held.release(cut);
             case JobEffect.Task task -> await(task, threads.run(task));
         }

@@ -145,7 +145,9 @@ class BackupIT {
             transfers.join();
         }
 
-        assertThat(site.store.resolve(new BackupRef("it", id).manifest())).content().contains("\"earlier\"");
+        assertThat(site.store.resolve(new BackupRef("it", id).manifest()))
+                .content()
+                .contains("\"earlier\"");
         String accounts = IntStream.range(0, ACCOUNTS).mapToObj(n -> " a" + n).collect(Collectors.joining());
         assertThat(site.ask(BANK, "DEL" + accounts)).startsWith(":");
         site.job("restores", JsonObject.of("name", "transfers", "backup", id, "bucket", "bank"), "completed");

@@ -33,7 +33,8 @@ final class CutAmbushes {
 
     /** Whether a snapshot turns out to be unreadable. */
     boolean damagesPin() {
-        return mayStrike() && dice.chance(300 / world.authority().latest().shards().size());
+        return mayStrike()
+                && dice.chance(300 / world.authority().latest().shards().size());
     }
 
     /** Lets a shard close or pin in the midst of a transaction. */

@@ -148,12 +148,15 @@ final class JobShell implements Leading.Listener {
                 Pins.ask(node, task, backups.ambushes.hurried(order), backups.pinUs(), held(task));
             }
             case JobEffect.ResumeCut(long cut) -> {
-                var resumed = new ReplicationInput.CutResumed(cut, held(cut).order.shard());
+                var resumed =
+                        new ReplicationInput.CutResumed(cut, held(cut).order.shard());
                 backups.ambushes.resume(node, () -> Pins.tell(node, resumed));
             }
             case JobEffect.UploadCut(long task, var backup, long cut) -> uploadHeld(task, backup, held(cut));
             case JobEffect.ReleaseCut(long cut) -> {
-                Pins.tell(node, new ReplicationInput.CutDropped(cut, held(cut).order.shard()));
+                Pins.tell(
+                        node,
+                        new ReplicationInput.CutDropped(cut, held(cut).order.shard()));
                 held.remove(cut);
             }
             case JobEffect.ReadRange order -> ask(order.task(), () -> read(order));
@@ -206,7 +209,8 @@ final class JobShell implements Leading.Listener {
     private void onCut(JobEffect.TakeRange order, CutResult result, Map<Key, byte[]> stored) {
         switch (result) {
             case CutResult.Refused why -> step(new JobInput.NotCut(order.task(), why));
-            case CutResult.Taken cut -> upload(order.task(), order.backup(), order.cut().slots(), cut, stored);
+            case CutResult.Taken cut ->
+                upload(order.task(), order.backup(), order.cut().slots(), cut, stored);
         }
     }
 

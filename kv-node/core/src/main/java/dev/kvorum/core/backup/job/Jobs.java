@@ -35,8 +35,7 @@ public record Jobs(
         boolean needsFull,
         long ended,
         JointCut cut) {
-    public static final Jobs NONE =
-            new Jobs(List.of(), List.of(), new TreeMap<>(), List.of(), false, 0, JointCut.NONE);
+    public static final Jobs NONE = new Jobs(List.of(), List.of(), new TreeMap<>(), List.of(), false, 0, JointCut.NONE);
 
     public static final int MAX_UNENDED = 16;
 

@@ -211,7 +211,9 @@ class JointCutTest {
         nodes.pass(20);
 
         assertThat(nodes.job(id).phase()).isEqualTo(Phase.PARTIAL);
-        assertThat(nodes.manifests.values()).singleElement().matches(one -> one.heading().partial());
+        assertThat(nodes.manifests.values())
+                .singleElement()
+                .matches(one -> one.heading().partial());
         assertThat(nodes.steps).containsOnly("catch up");
         assertThat(nodes.held).isEmpty();
     }
@@ -234,7 +236,8 @@ class JointCutTest {
             CutOrder cut = switch (task) {
                 case JobEffect.TakeRange take -> take.cut();
                 case JobEffect.UploadCut upload ->
-                    Objects.requireNonNull(nodes.held.get(Map.entry(node, upload.cut()))).order();
+                    Objects.requireNonNull(nodes.held.get(Map.entry(node, upload.cut())))
+                            .order();
                 default -> null;
             };
             return cut != null && cut.shard() == 0 ? new JobInput.Advanced(task.task(), 0) : null;

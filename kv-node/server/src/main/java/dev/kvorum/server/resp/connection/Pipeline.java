@@ -309,7 +309,12 @@ public final class Pipeline {
      * {@link #submit}, the sink does not call {@link #answered}. One that joins its neighbours bypasses {@code store}.
      */
     void submitProgram(
-            CurrentRing.Bucket bucket, Kind kind, ClientRequest request, Set<Key> named, Requests store, ReplySink sink) {
+            CurrentRing.Bucket bucket,
+            Kind kind,
+            ClientRequest request,
+            Set<Key> named,
+            Requests store,
+            ReplySink sink) {
         LibraryFetch fetch = fetchFor(bucket, request, store);
         boolean isTransaction = kind == Kind.TRANSACTION || kind == Kind.LONE_TRANSACTION;
         Place place = isTransaction && bucket.crossSlot() ? Place.FIXED : placeOf(request);
@@ -334,7 +339,9 @@ public final class Pipeline {
         KeyOrder.Turn alone = turn(request, fetch == null ? store : fetch, ending);
         if (place == null || acrossKeys.take(request.key(), place, startNs)) {
             order.awaitAll(lines, alone);
-        } else if (place == Place.FIXED && (kind == Kind.COMMAND || kind == Kind.TRANSACTION) && mayJoin(request, place)) {
+        } else if (place == Place.FIXED
+                && (kind == Kind.COMMAND || kind == Kind.TRANSACTION)
+                && mayJoin(request, place)) {
             await(place, lines, joined(request, ending, alone, acrossKeys.last()));
         } else {
             await(place, lines, alone);

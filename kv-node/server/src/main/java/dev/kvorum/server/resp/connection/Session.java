@@ -353,11 +353,13 @@ public final class Session {
             });
         } else {
             Requests store = connection.loop().requests().admitted();
-            connection.pipeline().submitProgram(unit.bucket(), Pipeline.Kind.COMMAND, request, unit.keys(), store, answer -> {
-                holding.release();
-                reply.show(answer);
-                reply.ended(System.nanoTime());
-            });
+            connection
+                    .pipeline()
+                    .submitProgram(unit.bucket(), Pipeline.Kind.COMMAND, request, unit.keys(), store, answer -> {
+                        holding.release();
+                        reply.show(answer);
+                        reply.ended(System.nanoTime());
+                    });
         }
     }
 

@@ -41,7 +41,8 @@ public final class ConnectionOrder {
         BY_KEY
     }
 
-    private record Waiting(long number, Place place, KeyOrder.Turn turn, Consumer<KeyOrder.Turn> entry, boolean broken) {}
+    private record Waiting(
+            long number, Place place, KeyOrder.Turn turn, Consumer<KeyOrder.Turn> entry, boolean broken) {}
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>(0);
     private final BitSet buckets = new BitSet(0);
