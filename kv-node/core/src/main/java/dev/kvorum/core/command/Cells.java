@@ -194,7 +194,8 @@ final class Cells {
 
     /**
      * Ends a run that lacks a key or page. After a few such runs it lets the run go on instead, only to learn what else
-     * it lacks. Otherwise a loop over n keys would run n times. Across slots each run costs a trip, so it guesses at once.
+     * it lacks. Otherwise a loop over n keys would run n times. Across slots each run costs a trip, so it guesses at
+     * once.
      */
     void guess() {
         boolean isEarly = draft.effort.misses < MISSES_BEFORE_GUESSING && draft.keys.span() == null;

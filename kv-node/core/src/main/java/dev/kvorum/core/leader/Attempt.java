@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** One try of a {@link Convoy}: it locks and runs until it lacks nothing, and then leaves the rest to its {@link Vote}. */
+/** One try of a {@link Convoy}: it locks and runs until it lacks nothing, and then begins its {@link Vote}. */
 final class Attempt {
 
     static final Failed CLOSED =

@@ -5,6 +5,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.TransactionAnswer.Status;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -110,8 +111,17 @@ final class KeyLocks {
 
     // ---- requests that stay in their slot
 
-    /** Whether a request must not see the key yet. */
-    boolean hides(Key key) {
+    /** Like {@link HeldKeys#show}, but also null if the request must not see the key yet. */
+    @Nullable
+    KvObject show(LeaderRequest job, Key key) {
+        if (hides(key)) {
+            job.lockedKey = key;
+            return null;
+        }
+        return leader.keys.show(job, key);
+    }
+
+    private boolean hides(Key key) {
         if (holders.isEmpty()) {
             return false;
         }

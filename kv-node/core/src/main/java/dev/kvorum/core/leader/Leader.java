@@ -207,7 +207,7 @@ final class Leader {
         Programs.Times times =
                 new Programs.Times(rounds.nextTime(), rounds.decidedTime(), here.horizons.ms(shard), shownUpTo);
         job.effort.endWhen(here.deferrals::isOverdue);
-        Programs.Run run = Programs.run(job.call.request(), key -> showUnlocked(job, key), times, here, job.effort);
+        Programs.Run run = Programs.run(job.call.request(), key -> locks.show(job, key), times, here, job.effort);
         onRunEnded(job.effort);
         if (leavesToTransactions(job, run)) {
             return;
@@ -221,15 +221,6 @@ final class Leader {
             case Programs.Done done when done.reply().equals(Effort.CROWDED) -> keys.crowdOut(job);
             case Programs.Done done -> onRun(job, done, times.revision());
         }
-    }
-
-    /** Rule T2. */
-    private @Nullable KvObject showUnlocked(LeaderRequest job, Key key) {
-        if (locks.hides(key)) {
-            job.lockedKey = key;
-            return null;
-        }
-        return keys.show(job, key);
     }
 
     /** Returns true if the run is discarded, because it has met a lock or needs other slots. */

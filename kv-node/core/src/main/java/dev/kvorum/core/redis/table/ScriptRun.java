@@ -16,8 +16,8 @@ record ScriptRun(Keyspace keyspace, List<String> flags) implements Caller {
     /** Fails if the declared flags do not allow this command in this bucket. */
     static ScriptRun declaring(List<String> flags, Keyspace keyspace, Words command) {
         if (flags.contains("no-cluster") && !keyspace.reachesAllKeys()) {
-            throw new CommandError(
-                    "ERR Can not run script on cluster, 'no-cluster' flag is set. Use oneSlot: true or crossSlot: true");
+            throw new CommandError("ERR Can not run script on cluster, 'no-cluster' flag is set."
+                    + " Use oneSlot: true or crossSlot: true");
         }
         if (command.name().endsWith("_RO") && !flags.contains("no-writes")) {
             throw new CommandError("ERR Can not execute a script with write flag using *_ro command.");
