@@ -52,8 +52,8 @@ class CrossSlotOrderIT extends RespTalk {
     void keysThatSeveralCommandsNameCountOnce() {
         use(CrossSlot.ORDER_BY_CONNECTION);
         failWhen(_ -> false, DOWN);
-        pipelined("SET a 1" + "; SUNION b c d e f".repeat(40), 1);
-        assertThat(weights).containsExactly(1, 200);
+        pipelined("SET a 1" + ("; SUNION" + " b c d e f".repeat(10)).repeat(3), 1);
+        assertThat(weights).containsExactly(1, 150);
     }
 
     @Test
