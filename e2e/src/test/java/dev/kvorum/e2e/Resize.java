@@ -34,7 +34,8 @@ final class Resize {
     /** Asserts that the fewest replicas have moved, and about the planned bytes. Call it when the ring is stable. */
     void assertMovedAsPlanned(Filling filling) {
         long moves = cluster.changes().getLast().path("moves").asLong();
-        long bytes = gains(bytesBefore, receivedBytes());
+        Map<Node, Long> bytesAfter = receivedBytes();
+        long bytes = gains(bytesBefore, bytesAfter);
         long plannedBytes = plan.path("bytes").asLong();
         System.out.printf(
                 Locale.ROOT,
@@ -47,7 +48,9 @@ final class Resize {
         assertThat(moves)
                 .isEqualTo(gains(shardsBefore, cluster.shardsByNode()))
                 .isEqualTo(plan.path("lowerBound").asLong());
-        assertThat(bytes).as("copied bytes").isCloseTo(plannedBytes, withinPercentage(BOUND_PERCENT));
+        assertThat(bytes)
+                .as("copied bytes: before %s, after %s", bytesBefore, bytesAfter)
+                .isCloseTo(plannedBytes, withinPercentage(BOUND_PERCENT));
         long valueBytes = moves
                 * filling.keys()
                 * filling.valueBytes()

@@ -45,6 +45,7 @@ final class Copies {
     private long bytes;
     private long elapsedMs;
     private long lastTickMs;
+    private volatile RepairProgress.Copying progress = RepairProgress.NONE.copying();
 
     /**
      * @param copied is called with a shard's number once that shard has been copied from enough replicas
@@ -58,13 +59,19 @@ final class Copies {
         this.copied = copied;
     }
 
+    /** May be called from any thread. It counts a shard before the authority hears of that copy. */
     RepairProgress.Copying progress() {
-        return new RepairProgress.Copying(shardsDone, missing.size(), keys, bytes, elapsedMs);
+        return progress;
+    }
+
+    private void showProgress() {
+        progress = new RepairProgress.Copying(shardsDone, missing.size(), keys, bytes, elapsedMs);
     }
 
     void count(long receivedKeys, long receivedBytes) {
         keys += receivedKeys;
         bytes += receivedBytes;
+        showProgress();
     }
 
     boolean hasAny(Predicate<Integer> shard) {
@@ -93,6 +100,7 @@ final class Copies {
         }
         remove(shard);
         missing.put(shard, new Copy(shard, this));
+        showProgress();
     }
 
     /** Stops copying this shard. Returns false if it was not being copied. */
@@ -103,6 +111,7 @@ final class Copies {
             step.cancel();
         }
         running.remove(copy);
+        showProgress();
         return copy != null;
     }
 
@@ -153,8 +162,8 @@ final class Copies {
             case BUSY -> {}
             case WITHOUT_SOURCE -> running.remove(copy);
             case DONE -> {
-                remove(copy.shard);
                 shardsDone++;
+                remove(copy.shard);
                 copied.accept(copy.shard);
             }
         }
@@ -168,6 +177,7 @@ final class Copies {
         }
         elapsedMs += here.nowMs() - lastTickMs;
         lastTickMs = here.nowMs();
+        showProgress();
         for (Copy copy : running) {
             CopyStep step = copy.step();
             if (step != null) {

@@ -50,6 +50,8 @@ final class Pulling extends CopyStep {
     void onPulled(StreamInput.Pulled files) {
         if (copy.copies.staging.stages(copy.shard)) {
             pulled = files;
+            // The ingestion can outlast this step, and the next copy then finds nothing left to receive.
+            copy.copies.count(files.keys(), files.bytes());
             copy.copies.staging.ingest(id, copy.slots());
         } else {
             cancel();
@@ -60,7 +62,6 @@ final class Pulling extends CopyStep {
     void onIngested() {
         StreamInput.Pulled files = Objects.requireNonNull(pulled);
         here.trace(Event.SHARD_INGESTED, copy.shard);
-        copy.copies.count(files.keys(), files.bytes());
         copy.copies.failures.forget(source);
         copy.onHorizon(files.horizonMs());
         copy.onMerged(source);

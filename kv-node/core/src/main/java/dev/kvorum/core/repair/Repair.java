@@ -41,7 +41,7 @@ public final class Repair implements Fetching {
     private final AntiEntropy antiEntropy;
     private final Answers answers;
     private final Cuts cuts;
-    private volatile RepairProgress progress = RepairProgress.NONE;
+    private volatile RepairProgress.Comparing comparing = RepairProgress.NONE.comparing();
     private long nextProgressMs = Long.MIN_VALUE;
 
     public Repair(LaneState here, LocalObjects objects, Replica replica, Leading leading, IntPredicate hasStray) {
@@ -65,9 +65,9 @@ public final class Repair implements Fetching {
         return missingShards;
     }
 
-    /** The progress of shard copies and anti-entropy, at most 250 ms old. May be called from any thread. */
+    /** May be called from any thread. The figures of anti-entropy are up to 250 ms old. */
     public RepairProgress progress() {
-        return progress;
+        return new RepairProgress(missingShards.copies.progress(), comparing);
     }
 
     @Override
@@ -141,7 +141,7 @@ public final class Repair implements Fetching {
 
     private void showProgress() {
         nextProgressMs = here.nowMs() + PROGRESS_EVERY_MS;
-        progress = new RepairProgress(missingShards.copies.progress(), antiEntropy.progress());
+        comparing = antiEntropy.progress();
     }
 
     private void onCheckAsked() {

@@ -103,8 +103,7 @@ final class OneOfThree {
     /** If set, disk writes report a failure. Reads still find the written object, as they do after a failed fsync. */
     boolean storesFail;
 
-    private LaneMachine machine =
-            new LaneMachine(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(7));
+    LaneMachine machine = new LaneMachine(id(0), ReplicationConfig.standard(), Lane.WHOLE, new SplittableRandom(7));
     private final ArrayDeque<ReplicationInput> late = new ArrayDeque<>();
     private final ArrayDeque<ReplicationInput> inputs = new ArrayDeque<>();
     private final Map<Key, KvObject> disk = new HashMap<>();

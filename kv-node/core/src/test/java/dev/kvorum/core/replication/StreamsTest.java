@@ -163,6 +163,15 @@ class StreamsTest {
     }
 
     @Test
+    void streamIsCountedAtOnceEvenIfItsCopyEndsDuringTheIngestion() {
+        node.become(2, Loss.NONE, 0);
+        long stream = pulled();
+        node.become(3, Loss.NONE, 0);
+        node.step(new StreamInput.Ingested(stream));
+        assertThat(node.machine.repairProgress().copying().bytes()).isPositive();
+    }
+
+    @Test
     void ingestionOutlastsItsSource() {
         node.become(2, Loss.NONE, 0);
         long stream = pulled();
