@@ -45,6 +45,9 @@ public final class BlockedCommand {
     /** Joins the lines of the {@link #topics}, and asks again. */
     public record Join() implements Next {}
 
+    /** Goes to the end of those lines, and asks again. */
+    public record StepBack() implements Next {}
+
     /** Asks again at this time, or after the next event. */
     public record Rest(long untilMs) implements Next {}
 
@@ -69,6 +72,8 @@ public final class BlockedCommand {
     private int pinnedKeys;
     private int present;
     private boolean triesAllKeys;
+    private boolean spansSlots;
+    private boolean mustStepBack;
     private boolean isTrying;
     private boolean hasJoined;
     private boolean hasDoubted;
@@ -122,6 +127,7 @@ public final class BlockedCommand {
     /** Makes each try one request for all keys, so that it never sees a half of a transaction that fills several. */
     public void tryKeysTogether() {
         triesAllKeys = topics.size() > 1;
+        spansSlots = spec.keys(words).size() > 1;
     }
 
     public void onWake(Topic key) {
@@ -157,6 +163,9 @@ public final class BlockedCommand {
     public Next next(long nowMs) {
         if (end != null) {
             return unlessDelivered(end);
+        } else if (mustStepBack) {
+            mustStepBack = false;
+            return new StepBack();
         } else if (isTrying || nowMs < pausedUntilMs) {
             return new Rest(isTrying ? NEVER : pausedUntilMs);
         } else if (doubt != null) {
@@ -253,6 +262,9 @@ public final class BlockedCommand {
         } else if (pinnedKeys < topics.size()) {
             pausedUntilMs = nowMs + PAUSE_MS;
             end = nowMs < deadlineMs ? null : new End(atDeadline);
+        } else {
+            // Only the first of a line is woken, and the clients behind it may not need the shard that has failed.
+            mustStepBack = hasJoined && spansSlots;
         }
     }
 

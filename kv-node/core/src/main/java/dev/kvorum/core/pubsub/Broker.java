@@ -83,6 +83,8 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerInput.Received(NodeId from, var message) -> onMessage(nowMs, from, message);
             case BrokerInput.Join(long client, var topics) -> onJoin(nowMs, client, topics);
             case BrokerInput.Leave(long client, var topics) -> topics.forEach(topic -> leave(client, topic));
+            case BrokerInput.StepBack(long client, var topics) ->
+                topics.forEach(topic -> change(topic, line -> line.own.addLast(client)));
             case BrokerInput.Configure(int bucket, var flags, long wallMs) ->
                 adopt(new Setting(bucket, Math.max(wallMs, setting(bucket).version() + 1), flags));
             case BrokerInput.LimitSparse(int bucket, int bytes, long wallMs) ->

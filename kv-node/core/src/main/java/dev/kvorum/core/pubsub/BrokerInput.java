@@ -25,6 +25,9 @@ public sealed interface BrokerInput {
 
     record Leave(long client, List<Topic> topics) implements BrokerInput {}
 
+    /** The client goes to the end of these lines. That wakes nobody, or clients that all fail would never rest. */
+    record StepBack(long client, List<Topic> topics) implements BrokerInput {}
+
     /** Sets a bucket's {@code notify-keyspace-events}, at this time of the cluster's clock. */
     record Configure(int bucket, EventFlags flags, long wallMs) implements BrokerInput {}
 

@@ -68,6 +68,21 @@ class BlockedCommandTest {
         assertThat(run(command)).isEqualTo(SERVED);
     }
 
+    @ParameterizedTest
+    @CsvSource({"BLPOP a b 0, true", "BLMOVE a b LEFT LEFT 0, true", "BLPOP a 0, false"})
+    void clientThatAnotherKeyMayHaveHinderedGoesToTheEndOfItsLines(String line, boolean stepsBack) {
+        BlockedCommand command = blocked(SERIES, line);
+        command.tryKeysTogether();
+        assertThat(command.next(0)).isInstanceOf(Try.class);
+        command.onReply(0, NO_HOME);
+        assertThat(command.next(0)).isEqualTo(new Join());
+        command.onWake(command.topics().getFirst());
+        assertThat(command.next(0)).isInstanceOf(Try.class);
+        command.onReply(0, NO_HOME);
+        assertThat(command.next(0) instanceof BlockedCommand.StepBack).isEqualTo(stepsBack);
+        assertThat(command.next(0)).isEqualTo(new Rest(BlockedCommand.NEVER));
+    }
+
     @Test
     void popAfterAnIgnoredErrorHasANewId() {
         BlockedCommand command = blocked(SERIES, "BLPOP b 0");

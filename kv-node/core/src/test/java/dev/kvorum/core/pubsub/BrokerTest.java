@@ -147,6 +147,16 @@ class BrokerTest {
     }
 
     @Test
+    void clientThatStepsBackLeavesTheNextWakeUpToTheOneBehindIt() {
+        List.of(1, 2).forEach(client -> join(0, client, JOBS));
+        pass();
+        step(0, new BrokerInput.StepBack(1, List.of(JOBS)));
+        assertThat(pass()).isEmpty();
+        notice(1, new Notice.Filled(KEY));
+        assertThat(pass()).containsExactly("wake [2]");
+    }
+
+    @Test
     void eachGroupOfAStreamHasItsOwnLine() {
         Topic stream = new Topic(0, Kind.STREAM, "jobs");
         List.of(1, 2).forEach(client -> join(0, client, stream.ofGroup(new byte[] {'a'})));

@@ -85,6 +85,25 @@ class CrossSlotOrderIT extends RespTalk {
     }
 
     @Test
+    void aWriteThatHasWaitedInTheSocketFailsWithThoseBeforeIt() {
+        use(CrossSlot.ORDER_BY_CONNECTION);
+        failWhen(request -> request.key().bytes()[0] == 'j', DOWN);
+        fixture.run(fixture.requests::hold);
+        send("HSET j f v" + "; PING".repeat(settings.now().respPipelineDepth() - 2), 1);
+        socket.send("LPUSH q j\r\nLLEN q\r\n");
+        fixture.run(fixture.requests::release);
+        socket.readThrough(":-2\r\n");
+        assertThat(socket.readThrough("\r\n")).contains("an earlier write of its pipeline has failed");
+    }
+
+    @Test
+    void noWriteTakesEffectBehindABlockingMoveThatHasFailed() {
+        use(CrossSlot.ORDER_BY_CONNECTION);
+        failWhen(request -> request.key().bytes()[0] == 'j', Failed.notApplied(ErrorCode.STORAGE_FULL, "full"));
+        assertThat(replies("BLMOVE j k LEFT LEFT 0; LPUSH q k; LLEN q")).endsWith("its pipeline has failed :0");
+    }
+
+    @Test
     void theOrderMayChangeWhileCommandsWait() {
         use(CrossSlot.ORDER_BY_CONNECTION);
         fixture.run(fixture.requests::hold);

@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.link.ScanPosition;
+import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.redis.keys.ScanCursor;
 import dev.kvorum.core.redis.keys.ScanOptions;
 import dev.kvorum.core.redis.strings.Translation;
@@ -99,7 +100,11 @@ final class KeyspaceCommands {
                 arguments.word(0).equals("flushall") ? bucket.databases() : List.of(bucket);
         User user = connection.admission().visitor().user();
         if (connection.session().admit(bucket, Translation.DELETE)) {
-            answerAlone(connection, () -> clear(connection, databases, user).map(Reply.OK));
+            answerAlone(
+                    connection,
+                    () -> clear(connection, databases, user)
+                            .onFailure(_ -> connection.pipeline().onWriteFailed(bucket, Gate.REFUSAL))
+                            .map(Reply.OK));
         }
     }
 

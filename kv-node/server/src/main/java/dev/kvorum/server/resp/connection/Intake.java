@@ -16,6 +16,9 @@ final class Intake {
     /** A client that takes no reply for this long is taken to be still sending. */
     static final int STALL_MS = 50;
 
+    /** For so long after a pause, bytes may arrive that the client had sent before or during it. */
+    private static final int CATCH_UP_MS = 1_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Intake.class);
 
     private final NetSocketInternal socket;
@@ -24,6 +27,7 @@ final class Intake {
     private final Runnable lookAgain;
     private boolean paused;
     private boolean lookDue;
+    private long behindUntilMs = Long.MIN_VALUE;
 
     /** @param lookAgain is called once a paused client may have stalled, of which no event would tell */
     Intake(NetSocketInternal socket, RespLoop loop, RespOutput output, Runnable lookAgain) {
@@ -37,6 +41,7 @@ final class Intake {
     void flow() {
         if (paused) {
             paused = false;
+            behindUntilMs = loop.nowMs() + CATCH_UP_MS;
             socket.channelHandlerContext().channel().config().setAutoRead(true);
             socket.resume();
         }
@@ -60,6 +65,11 @@ final class Intake {
                 lookAgain.run();
             });
         }
+    }
+
+    /** Whether the bytes that arrive now may have waited in the socket, because this node was not reading. */
+    boolean mayBeBehind() {
+        return paused || loop.nowMs() < behindUntilMs;
     }
 
     void warnOfClosing(long nowMs, long waitingBytes) {

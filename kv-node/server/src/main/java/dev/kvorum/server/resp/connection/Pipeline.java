@@ -124,6 +124,14 @@ public final class Pipeline {
         }
     }
 
+    /** A write that runs alone has failed. If an earlier failure is the cause, its effect is not prolonged. */
+    public void onWriteFailed(CurrentRing.Bucket bucket, ClientReply.Failed failed) {
+        long nowNs = System.nanoTime();
+        if (isInOrder(bucket) && !acrossKeys.isBroken(nowNs)) {
+            acrossKeys.onFailed(failed, nowNs);
+        }
+    }
+
     private static boolean isInOrder(CurrentRing.Bucket bucket) {
         return bucket.settings().traits().crossSlot() == CrossSlot.ORDER_BY_CONNECTION;
     }
@@ -296,10 +304,11 @@ public final class Pipeline {
         acrossKeys.onParsed(bytes);
     }
 
-    void onBytesArrived(int bytes) {
+    /** @param mayBeLate whether the bytes may have waited in the socket, so that the gap before them was no pause */
+    void onBytesArrived(int bytes, boolean mayBeLate) {
         arrivals++;
         acrossKeys.onReceived(bytes);
-        if (!connection.hasInput()) {
+        if (!mayBeLate && !connection.hasInput()) {
             acrossKeys.onPause();
         }
     }

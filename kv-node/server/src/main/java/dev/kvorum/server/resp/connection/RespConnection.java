@@ -244,7 +244,7 @@ public final class RespConnection {
     private void onMessage(Object message) {
         ByteBuf received = (ByteBuf) message;
         events.onDelivered();
-        pipeline.onBytesArrived(received.readableBytes());
+        pipeline.onBytesArrived(received.readableBytes(), intake.mayBeBehind());
         loop.commandMeter().received(received.readableBytes());
         try {
             if (!ending && !input.append(received)) {

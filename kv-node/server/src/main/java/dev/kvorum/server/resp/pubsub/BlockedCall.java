@@ -2,11 +2,14 @@ package dev.kvorum.server.resp.pubsub;
 
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.pubsub.BlockedCommand;
+import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.Topic;
 import dev.kvorum.core.redis.Blocking;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Step;
@@ -27,6 +30,7 @@ import dev.kvorum.server.value.TransactionKeys;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +44,7 @@ public final class BlockedCall {
     private final RespConnection connection;
     private final BlockedCommand command;
     private final Function<Words, ClientRequest> requests;
+    private final Consumer<Failed> breakOrder;
     private final Holding trying;
     private final TopicMemory.Share memory;
     private long weightBytes;
@@ -48,11 +53,16 @@ public final class BlockedCall {
     private boolean isDriving;
     private boolean isOver;
 
-    private BlockedCall(Subscriber client, BlockedCommand command, Function<Words, ClientRequest> requests) {
+    private BlockedCall(
+            Subscriber client,
+            BlockedCommand command,
+            Function<Words, ClientRequest> requests,
+            Consumer<Failed> breakOrder) {
         this.client = client;
         this.connection = client.connection;
         this.command = command;
         this.requests = requests;
+        this.breakOrder = breakOrder;
         this.trying = new Holding(connection.loop().budget().clients());
         this.memory = client.broker.topics().forBlockedClient();
     }
@@ -86,7 +96,13 @@ public final class BlockedCall {
             if (bucket.crossSlot()) {
                 command.tryKeysTogether();
             }
-            new BlockedCall(Subscriber.of(connection, node), command, one -> request(connection, bucket, one))
+            Consumer<Failed> breakOrder =
+                    spec.onlyReads() ? _ -> {} : failed -> connection.pipeline().onWriteFailed(bucket, failed);
+            new BlockedCall(
+                            Subscriber.of(connection, node),
+                            command,
+                            one -> request(connection, bucket, one),
+                            breakOrder)
                     .begin(words);
         });
     }
@@ -113,6 +129,7 @@ public final class BlockedCall {
         if (trying.tryResize(weightBytes)) {
             drive();
         } else {
+            breakOrder.accept(Gate.REFUSAL);
             end(Reply.error(RespConnection.NO_ROOM));
         }
     }
@@ -120,6 +137,7 @@ public final class BlockedCall {
     /** Only a command that has found its keys empty needs room among the topics. */
     private void join() {
         if (!memory.take(connection.admission().userName(), bucket(), weightBytes)) {
+            breakOrder.accept(Gate.REFUSAL);
             throw new Refusal(Subscriber.NO_ROOM);
         }
         trying.release();
@@ -178,9 +196,13 @@ public final class BlockedCall {
         switch (next) {
             case BlockedCommand.Try(Words words, RequestId id) -> submit(words, id);
             case BlockedCommand.Join() -> join();
+            case BlockedCommand.StepBack() -> client.broker.step(new BrokerInput.StepBack(client.id, command.topics()));
             case BlockedCommand.Rest(long untilMs) -> restUntil(untilMs);
             case BlockedCommand.End(Answer answer) -> end(Reply.of(answer));
-            case BlockedCommand.Fail(var failed) -> end(connection.session().failure(failed));
+            case BlockedCommand.Fail(var failed) -> {
+                breakOrder.accept(failed);
+                end(connection.session().failure(failed));
+            }
         }
     }
 
