@@ -65,7 +65,11 @@ final class Staging {
                 .iterator());
     }
 
-    /** Writes what has room, and returns whether the commit record can follow. */
+    /**
+     * Writes what has room, and returns whether the commit record can follow. That record replaces the anchor in the
+     * journal and never reaches a store, so the anchor must be there first. Otherwise a backup could hold chunks that
+     * nothing links, and they would stay in the restored cluster permanently.
+     */
     boolean goOn() {
         cutMore();
         while (!cut.isEmpty() && leader.rounds.room.hasRoom() && isPublished(chunks.size() - MAX_UNPUBLISHED)) {
@@ -75,7 +79,7 @@ final class Staging {
             change(anchor, object(revision, "", Hlc.millis(revision) + ANCHOR_MS, PagedTree.linking(chunks)));
             cutMore();
         }
-        return isAllCut && cut.isEmpty();
+        return isAllCut && cut.isEmpty() && !leader.rounds.holds(anchor);
     }
 
     private void cutMore() {

@@ -75,6 +75,10 @@ public final class CutChecker {
         var histories = led.within(slots);
         if (!histories.isEmpty() && excusedUntilUs.applyAsLong(histories.firstKey()) == 0) {
             requireOneMoment(began, histories, cut);
+            histories.forEach((key, states) -> states.values().stream()
+                    .map(state -> new StoredObject(key, state))
+                    .filter(StagedChange::isCommit)
+                    .forEach(commit -> requireLinkedChunks(commit, cut)));
         }
     }
 
@@ -95,6 +99,18 @@ public final class CutChecker {
         for (Key key : histories.keySet()) {
             long owed = answeredBefore(key, began.us());
             Violation.unless(moment >= owed, "B1: a cut of %s is at revision %d, before %d", key, moment, owed);
+        }
+    }
+
+    /** A restored cluster deletes the chunks of a staged change only along with their anchor. */
+    private static void requireLinkedChunks(StoredObject commit, Map<Key, KvObject> cut) {
+        List<Key> linked =
+                StagedChange.chunksOf(new StoredObject(commit.key(), cut.getOrDefault(commit.key(), KvObject.ABSENT)));
+        for (Key chunk : StagedChange.chunksOf(commit)) {
+            Violation.unless(
+                    cut.getOrDefault(chunk, KvObject.ABSENT).newest(0) == null || linked.contains(chunk),
+                    "B2: a cut has the staged chunk %s, but no anchor that links it",
+                    chunk);
         }
     }
 
