@@ -18,8 +18,8 @@ record Workers(int threads) {
     /** The heap to set aside for each running seed. */
     private static final long SEED_BYTES = 64L << 20;
 
-    /** Some seeds take ten times as long as most. While one of them runs, the other threads go on with later seeds. */
-    private static final int AHEAD_PER_THREAD = 16;
+    /** Some seeds take many times as long as most. While one of them runs, the other threads go on with later seeds. */
+    private static final int AHEAD_PER_THREAD = 64;
 
     /** One thread for each processor, or fewer if the heap is too small for so many seeds. */
     static Workers ofThisMachine() {
