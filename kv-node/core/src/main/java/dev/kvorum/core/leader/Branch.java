@@ -45,6 +45,9 @@ final class Branch {
     /** Whether the coordinator has last said that the attempt is a long one. */
     boolean isLong;
 
+    /** Whether it has intents, and the last question to its coordinator got no answer. */
+    boolean isInDoubt;
+
     /** Its last request for locks. */
     @Nullable
     LeaderRequest locking;

@@ -135,6 +135,7 @@ final class Convoy {
     /** If a shard stays away, the requests that do not need it must not wait behind those that do. */
     void onUnavailable(Failed why) {
         pause(why);
+        leader.shared.convoyMemory.onEnded(this);
         if (headsQueue && attempts > 2) {
             leader.convoys.stepAside(this);
         }

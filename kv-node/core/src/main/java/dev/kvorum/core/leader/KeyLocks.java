@@ -28,6 +28,10 @@ final class KeyLocks {
             ErrorCode.OVERLOADED,
             "the request waited too long for keys that other transactions have locked: send fewer at once");
 
+    static final Failed IN_DOUBT = Failed.notApplied(
+            ErrorCode.QUORUM_UNAVAILABLE,
+            "a key is locked by a transaction whose coordinator does not answer: look for an unavailable shard");
+
     /** After this long a coordinator is told that it still waits, and asks again. */
     private static final int PENDING_AFTER_MS = 400;
 
@@ -281,10 +285,14 @@ final class KeyLocks {
     private void lookAtTime(Key key, Collection<Waiter> queue) {
         boolean isLong = leader.longRuns.keepsSlotFrom(key, Long.MAX_VALUE)
                 || holdersOf(key).stream().anyMatch(branch -> branch.isLong);
+        boolean isInDoubt = holdersOf(key).stream().anyMatch(branch -> branch.isInDoubt);
         for (var each = queue.iterator(); each.hasNext(); ) {
             Waiter waiter = each.next();
             if (waiter.job.branch == null && !waiter.isWoken()) {
                 waiter.job.waitOn(here.nowMs(), isLong, LOCKED);
+            } else if (!waiter.isWoken() && isInDoubt) {
+                // The attempt must free its other keys, or the outage would spread to them.
+                waiter.job.call.answer(IN_DOUBT);
             } else if (!waiter.isWoken() && here.nowMs() - waiter.sinceMs >= PENDING_AFTER_MS) {
                 waiter.job.answerAtOnce(isLong ? Status.PENDING_LONG : Status.PENDING);
             }

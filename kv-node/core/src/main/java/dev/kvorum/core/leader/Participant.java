@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A leader's part in the transactions across slots that use its keys: it locks, votes, and commits or aborts. */
@@ -63,16 +64,16 @@ final class Participant {
         return !preparations.isEmpty();
     }
 
-    /** Whether any intents of this round or an earlier one are left. */
-    boolean hasIntentsUpTo(long round) {
-        return !branches.isEmpty()
-                && branches.values().stream()
-                        .anyMatch(branch -> !branch.intents.isEmpty() && branch.preparedRound <= round);
+    OptionalLong oldestIntentRound() {
+        return branches.values().stream()
+                .filter(branch -> !branch.intents.isEmpty())
+                .mapToLong(branch -> branch.preparedRound)
+                .min();
     }
 
     /** Rule T14. */
     boolean isDrained() {
-        return !hasIntentsUpTo(Long.MAX_VALUE) && changedRound <= leader.rounds.decided();
+        return oldestIntentRound().isEmpty() && changedRound <= leader.rounds.decided();
     }
 
     /** Rule T7: null if the locks with this stamp are lost. */
@@ -366,6 +367,7 @@ final class Participant {
         TransactionAnswer answer = reply instanceof ClientReply.Participated it ? it.answer() : null;
         branch.heardMs = here.nowMs();
         branch.isLong = answer == Status.PENDING_LONG;
+        branch.isInDoubt = answer == null;
         if (answer == Status.ABORTED || (answer == null && branch.intents.isEmpty())) {
             abort(branch);
         }

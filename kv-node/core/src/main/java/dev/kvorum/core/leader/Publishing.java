@@ -231,12 +231,12 @@ final class Publishing implements Leading.Publisher {
     void flush(long intentsUpTo, Consumer<OptionalLong> done) {
         Flush flush = new Flush(done, leader.here.nowMs() + FLUSH_MS, intentsUpTo);
         flushes.add(flush);
-        start(flush);
+        start(flush, leader.participant.oldestIntentRound());
     }
 
     /** Rule T16. A flush that has come before the election learns of the adopted intents only later. */
-    private void start(Flush flush) {
-        if (leader.participant.hasIntentsUpTo(flush.askedRound)) {
+    private void start(Flush flush, OptionalLong oldestIntentRound) {
+        if (oldestIntentRound.isPresent() && oldestIntentRound.getAsLong() <= flush.askedRound) {
             flush.round = Long.MAX_VALUE;
         } else if (flush.round == Long.MAX_VALUE) {
             leader.rounds.nextTime();
@@ -245,7 +245,8 @@ final class Publishing implements Leading.Publisher {
     }
 
     void startFlushes() {
-        flushes.forEach(this::start);
+        OptionalLong oldestIntentRound = leader.participant.oldestIntentRound();
+        flushes.forEach(flush -> start(flush, oldestIntentRound));
     }
 
     void onDecided() {

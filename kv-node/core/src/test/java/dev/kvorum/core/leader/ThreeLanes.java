@@ -27,6 +27,7 @@ import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
@@ -133,6 +134,9 @@ final class ThreeLanes {
 
     /** The messages between leaders that are kept in {@link #withheld} until a test runs them. */
     Predicate<TransactionMessage> withholds = _ -> false;
+
+    /** Those that fail at once, as if their shard had no majority. */
+    Predicate<TransactionMessage> fails = _ -> false;
 
     final List<Runnable> withheld = new ArrayList<>();
 
@@ -438,7 +442,11 @@ final class ThreeLanes {
 
     private void pass(int node, ReplicationEffect.Request request) {
         Runnable submit = () -> tell(node, new ReplicationInput.Submit(-request.id(), request.request()));
-        if (withholds.test(((Operation.Participate) request.request().operation()).message())) {
+        TransactionMessage message = ((Operation.Participate) request.request().operation()).message();
+        if (fails.test(message)) {
+            var failed = ClientReply.Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "no majority");
+            tell(node, new ReplicationInput.Replied(request.id(), failed));
+        } else if (withholds.test(message)) {
             withheld.add(submit);
         } else {
             submit.run();

@@ -2,7 +2,9 @@ package dev.kvorum.core.leader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
@@ -117,6 +119,52 @@ class TransactionsTest {
                 .containsOnly(KeyLocks.LOCKED);
         deliver();
         assertThat(call("MGET a b c")).isEqualTo("1 2 nil");
+    }
+
+    @Test
+    void anAttemptFreesItsOtherKeysWhileItNeedsOneWhoseCoordinatorIsAway() {
+        nodes.fails =
+                message -> message instanceof TransactionMessage.Commit || message instanceof TransactionMessage.Ask;
+        call("MSET a 1 b 2");
+        long stuck = submit("MSET c 4 b 4");
+        nodes.run(500);
+        long read = submit("GET c");
+        nodes.run(50);
+        assertThat(nodes.isAnswered(read)).isTrue();
+        assertThat(nodes.reply(stuck)).isEqualTo(KeyLocks.IN_DOUBT);
+        nodes.fails = _ -> false;
+        assertThat(call("MGET a b c")).isEqualTo("1 2 nil");
+    }
+
+    @Test
+    void aLargeTransactionDoesNotWaitForOneThatNeedsAnUnavailableShard() {
+        call("MSET a " + "x".repeat(2_000_000) + " c 1");
+        nodes.fails = message -> message.keys().contains(ThreeLanes.key("b"));
+        long stuck = submit("MGET c b");
+        nodes.run(10);
+        long large = submit("COPY a c REPLACE");
+        nodes.run(300);
+        assertThat(nodes.isAnswered(large)).isTrue();
+        assertThat(answer(large)).isEqualTo("1");
+        assertThat(nodes.reply(stuck).failure()).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{b}other", "a"})
+    void theStoresGetAnAnchorThatLinksAllChunksOfAStagedChange(String first) {
+        call("MSET " + first + " 1" + repeated(200, " {b}# " + "x".repeat(10_000)));
+        nodes.run(1_000);
+        List<ReplicationMessage.WriteReplica> published = nodes.sent.stream()
+                .map(ThreeLanes.Sent::message)
+                .map(message -> message instanceof ReplicationMessage.HashedWrite hashed ? hashed.write() : message)
+                .filter(ReplicationMessage.WriteReplica.class::isInstance)
+                .map(ReplicationMessage.WriteReplica.class::cast)
+                .toList();
+        assertThat(published.stream().map(write -> Orphans.pageOf(write.key())).filter(Objects::nonNull))
+                .isNotEmpty()
+                .isSubsetOf(published.stream()
+                        .flatMap(write -> Orphans.linksOf(write.object()).stream())
+                        .toList());
     }
 
     @ParameterizedTest
