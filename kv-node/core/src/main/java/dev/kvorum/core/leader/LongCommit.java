@@ -101,7 +101,7 @@ final class LongCommit {
         return run.has(LongRun.Need.READ_STORE) ? leader.longRuns.tooLarge() : leader.longRuns.tooLargeForNow();
     }
 
-    /** Returns true once all chunks are written, or if the change needs none. */
+    /** Returns true once the commit record can follow, or if the change needs none. */
     private boolean stage() {
         SpilledPages spilled = run.spill.pages();
         boolean isLarge = run.journalBytes > MAX_JOURNAL_BYTES || run.heldBytes > MAX_HELD_BYTES || !spilled.isEmpty();
@@ -111,7 +111,7 @@ final class LongCommit {
         if (staging != null && staging.hasFailed) {
             job.call.answer(Spill.NO_ROOM);
         }
-        return staging == null || staging.goOn();
+        return staging == null || (staging.goOn() && staging.isAnchorPublished());
     }
 
     /** The receipt holds the reply, whose revision is known only now, so it is never staged. */

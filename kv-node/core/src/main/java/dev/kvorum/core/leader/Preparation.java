@@ -32,6 +32,8 @@ final class Preparation {
             ErrorCode.OVERLOADED,
             "too many transactions across slots are waiting for their commit: send fewer at once");
 
+    private record Written(Staging staging, Map<Key, KvObject> changes) {}
+
     final LeaderRequest job;
     private final Leader leader;
     private final Branch branch;
@@ -40,6 +42,9 @@ final class Preparation {
     private final List<Intent> intents = new ArrayList<>(1);
     private final ArrayDeque<Map<Key, KvObject>> toStage = new ArrayDeque<>(0);
     private @Nullable Staging staging;
+
+    /** The slots whose anchors are not published yet. They wait together, or each would cost a round of its own. */
+    private final ArrayDeque<Written> written = new ArrayDeque<>(0);
 
     Preparation(Leader leader, LeaderRequest job, Branch branch, Prepare prepare) {
         this.leader = leader;
@@ -91,15 +96,21 @@ final class Preparation {
             if (!staging.goOn()) {
                 return false;
             }
-            StoredObject commit = staging.commitAt(leader.rounds.nextTime());
-            List<StoredObject> ofClients = changes.entrySet().stream()
-                    .filter(change -> !change.getKey().isHidden())
-                    .map(change -> new StoredObject(change.getKey(), change.getValue()))
-                    .toList();
-            intents.add(new Intent(branch.attempt, Collections.singletonMap(commit.key(), commit.object()), ofClients));
+            written.add(new Written(staging, toStage.remove()));
             staging = null;
-            toStage.remove();
         }
-        return true;
+        while (!written.isEmpty() && written.element().staging.isAnchorPublished()) {
+            intents.add(intentOf(written.remove()));
+        }
+        return written.isEmpty();
+    }
+
+    private Intent intentOf(Written slot) {
+        StoredObject commit = slot.staging.commitAt(leader.rounds.nextTime());
+        List<StoredObject> ofClients = slot.changes.entrySet().stream()
+                .filter(change -> !change.getKey().isHidden())
+                .map(change -> new StoredObject(change.getKey(), change.getValue()))
+                .toList();
+        return new Intent(branch.attempt, Collections.singletonMap(commit.key(), commit.object()), ofClients);
     }
 }

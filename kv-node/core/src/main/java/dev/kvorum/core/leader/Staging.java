@@ -65,11 +65,7 @@ final class Staging {
                 .iterator());
     }
 
-    /**
-     * Writes what has room, and returns whether the commit record can follow. That record replaces the anchor in the
-     * journal and never reaches a store, so the anchor must be there first. Otherwise a backup could hold chunks that
-     * nothing links, and they would stay in the restored cluster permanently.
-     */
+    /** Writes what has room, and returns whether all chunks are written. */
     boolean goOn() {
         cutMore();
         while (!cut.isEmpty() && leader.rounds.room.hasRoom() && isPublished(chunks.size() - MAX_UNPUBLISHED)) {
@@ -79,7 +75,15 @@ final class Staging {
             change(anchor, object(revision, "", Hlc.millis(revision) + ANCHOR_MS, PagedTree.linking(chunks)));
             cutMore();
         }
-        return isAllCut && cut.isEmpty() && !leader.rounds.holds(anchor);
+        return isAllCut && cut.isEmpty();
+    }
+
+    /**
+     * The commit record must wait for this, because it replaces the anchor in the journal and never reaches a store.
+     * Otherwise a backup could hold chunks that nothing links, which would stay in the restored cluster permanently.
+     */
+    boolean isAnchorPublished() {
+        return !leader.rounds.holds(anchor);
     }
 
     private void cutMore() {

@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
@@ -165,6 +166,15 @@ class TransactionsTest {
                 .isSubsetOf(published.stream()
                         .flatMap(write -> Orphans.linksOf(write.object()).stream())
                         .toList());
+    }
+
+    @Test
+    void theStagedSlotsOfAShardShareTheirRounds() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        nodes.sent.clear();
+        call("MSET" + repeated(1_000, " key# " + "x".repeat(10_000)));
+        assertThat(nodes.count(LeaderMessage.Accepted.class)).isLessThan(400);
+        deliver();
     }
 
     @ParameterizedTest
