@@ -97,6 +97,15 @@ class CrossSlotOrderIT extends RespTalk {
     }
 
     @Test
+    void aClientThatAwaitsEachReplyCanWriteAgainAlthoughItsSocketWasPaused() {
+        use(CrossSlot.ORDER_BY_CONNECTION);
+        failWhen(request -> request.key().bytes()[0] == 'j', DOWN);
+        says("DBSIZE", ":0\r\n");
+        says("HSET j f v", "-CLUSTERDOWN quorum_unavailable down\r\n");
+        says("LPUSH q j", ":1\r\n");
+    }
+
+    @Test
     void noWriteTakesEffectBehindABlockingMoveThatHasFailed() {
         use(CrossSlot.ORDER_BY_CONNECTION);
         failWhen(request -> request.key().bytes()[0] == 'j', Failed.notApplied(ErrorCode.STORAGE_FULL, "full"));

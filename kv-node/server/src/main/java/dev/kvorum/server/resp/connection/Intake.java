@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.server.memory.Budget;
 import io.vertx.core.internal.net.NetSocketInternal;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,12 +26,23 @@ final class Intake {
     private final RespLoop loop;
     private final RespOutput output;
     private final Runnable lookAgain;
+    private final BooleanSupplier isPipelining;
     private boolean paused;
     private boolean lookDue;
+    private boolean holdsPipeline;
     private long behindUntilMs = Long.MIN_VALUE;
 
-    /** @param lookAgain is called once a paused client may have stalled, of which no event would tell */
-    Intake(NetSocketInternal socket, RespLoop loop, RespOutput output, Runnable lookAgain) {
+    /**
+     * @param lookAgain is called once a paused client may have stalled, of which no event would tell
+     * @param isPipelining whether the client has sent more than one of the commands that are still unanswered
+     */
+    Intake(
+            NetSocketInternal socket,
+            RespLoop loop,
+            RespOutput output,
+            Runnable lookAgain,
+            BooleanSupplier isPipelining) {
+        this.isPipelining = isPipelining;
         this.lookAgain = lookAgain;
         this.socket = socket;
         this.loop = loop;
@@ -41,7 +53,7 @@ final class Intake {
     void flow() {
         if (paused) {
             paused = false;
-            behindUntilMs = loop.nowMs() + CATCH_UP_MS;
+            behindUntilMs = holdsPipeline ? loop.nowMs() + CATCH_UP_MS : behindUntilMs;
             socket.channelHandlerContext().channel().config().setAutoRead(true);
             socket.resume();
         }
@@ -49,6 +61,7 @@ final class Intake {
 
     /** The connection's commands have to wait. Reads on only if the client is stalled and memory is to spare. */
     void hold() {
+        holdsPipeline = isPipelining.getAsBoolean() || (paused && holdsPipeline);
         if (output.stalledMs(loop.nowMs()) >= STALL_MS
                 && loop.budget().clients().hasSpare()) {
             flow();
@@ -67,9 +80,9 @@ final class Intake {
         }
     }
 
-    /** Whether the bytes that arrive now may have waited in the socket, because this node was not reading. */
+    /** Whether the bytes that arrive now may be the rest of a pipeline that this node had stopped reading. */
     boolean mayBeBehind() {
-        return paused || loop.nowMs() < behindUntilMs;
+        return loop.nowMs() < behindUntilMs;
     }
 
     void warnOfClosing(long nowMs, long waitingBytes) {

@@ -69,7 +69,7 @@ public final class RespConnection {
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
         this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained), this::abort);
-        this.intake = new Intake(socket, loop, output, this::lookAgain);
+        this.intake = new Intake(socket, loop, output, this::lookAgain, () -> owed.size() > (hasInput() ? 0 : 1));
         this.turnWait = new TurnWait(loop, parser, input, this::onDrained);
         this.pipeline = new Pipeline(loop, this);
         this.admission = new Admission(this, loop.enter(socket, this::abort));
