@@ -162,8 +162,10 @@ final class JournalChecker {
     void onSent(Node node, int to, ReplicationMessage message) {
         switch (message) {
             case Promised promise -> onPromised(node, promise);
-            case Propose propose ->
+            case Propose propose -> {
+                propose.journal().ancestors().forEach(this::onAdopted);
                 onPropose(node, propose.shard(), proposals.onWhole(propose.shard(), propose.journal()));
+            }
             case LeaderMessage.ProposePart propose ->
                 onPropose(node, propose.shard(), proposals.onPart(propose.shard(), propose.part()));
             case Accepted accepted -> onAccepted(node, accepted);
@@ -232,6 +234,17 @@ final class JournalChecker {
                     term,
                     votes);
         }
+    }
+
+    /** After a split, the ancestor's rounds are those of another shard. */
+    private void onAdopted(Journal.Ancestor ancestor) {
+        reigns.forEach((of, reign) -> {
+            if (of.term().equals(ancestor.term())) {
+                reign.undecided.headMap(ancestor.round(), true).values().stream()
+                        .flatMap(round -> round.objects().stream())
+                        .forEach(histories::onAdopted);
+            }
+        });
     }
 
     private void onAccepted(Node node, Accepted accepted) {

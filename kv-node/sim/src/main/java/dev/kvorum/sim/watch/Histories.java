@@ -30,6 +30,7 @@ public final class Histories {
     private final Map<Key, TreeMap<Long, State>> byKey = new HashMap<>();
     private final Map<Key, List<Promise>> promises = new HashMap<>();
     private final Set<StoredObject> replaced = new HashSet<>();
+    private final Set<StoredObject> adopted = new HashSet<>();
 
     /** @param promised gives the keys in use that no accepted loss has touched */
     public Histories(World world, Supplier<List<Key>> promised) {
@@ -67,6 +68,11 @@ public final class Histories {
         replaced.add(new StoredObject(key, object));
     }
 
+    /** A new leader has adopted the round of this state. A later round may have replaced it before it was decided. */
+    public void onAdopted(StoredObject stored) {
+        adopted.add(stored);
+    }
+
     private NavigableMap<Long, State> of(Key key) {
         TreeMap<Long, State> states = byKey.computeIfAbsent(key, _ -> new TreeMap<>());
         states.putIfAbsent(0L, new State(KvObject.ABSENT, -1, Long.MAX_VALUE));
@@ -101,9 +107,11 @@ public final class Histories {
     /** How many values of the key have expired before their next state, or have no next state yet. */
     long expiries(Key key) {
         NavigableMap<Long, State> states = of(key);
-        Stream<KvObject> unproposed =
-                replaced.stream().filter(one -> one.key().equals(key)).map(StoredObject::object);
-        return Stream.concat(states.values().stream().map(State::object), unproposed)
+        Stream<KvObject> undecided = Stream.concat(replaced.stream(), adopted.stream())
+                .filter(one -> one.key().equals(key))
+                .map(StoredObject::object);
+        return Stream.concat(states.values().stream().map(State::object), undecided)
+                .distinct()
                 .filter(object -> {
                     Long next = states.higherKey(object.highestHlc());
                     return object.newest(0) != null
