@@ -127,6 +127,7 @@ final class ListClients {
     /** Requires that contended transactions succeed at once (X2), and reads all lists. All shards must serve. */
     void finish(Patience patience) {
         patience.until("all replicas know of the accepted losses", STEP_US, () -> history() != null);
+        patience.until("the delayed frames have arrived", STEP_US, () -> !world.hasLateFrame());
         ListHistory lists = Objects.requireNonNull(history);
         readAll(lists, patience);
         int terms = world.count(ReplicationEffect.Event.TERM_STARTED);

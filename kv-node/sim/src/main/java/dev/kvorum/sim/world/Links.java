@@ -6,6 +6,7 @@ import dev.kvorum.core.node.Greetings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Connection.End;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,7 @@ final class Links {
     private static final long MAX_PAUSE_US = 1_000_000;
     private static final long SILENT_US = 10_000_000;
     private static final long SWEEP_US = 500_000;
+    private static final long LATE_US = 100_000;
 
     private final Node node;
     private final World world;
@@ -203,6 +205,13 @@ final class Links {
     }
 
     // ---- frames
+
+    /** Whether a frame from the time of the faults is still far from its arrival, and holds up those behind it. */
+    boolean hasLateFrame() {
+        return Arrays.stream(current)
+                .anyMatch(connection -> connection != null
+                        && connection.end(node).lastArrivalUs > world.schedule().nowUs() + LATE_US);
+    }
 
     void send(int peer, byte[] frame) {
         Connection connection = current[peer];

@@ -188,6 +188,11 @@ public final class World extends SimulatedWorld {
         return healing.leaderBucket() == Healing.LeaderBucket.NONE ? -1 : 1;
     }
 
+    public boolean hasLateFrame() {
+        return nodes().stream()
+                .anyMatch(node -> node.isServing() && node.links().hasLateFrame());
+    }
+
     /** Whether transactions may span the slots of the leader bucket. */
     public boolean isCrossSlot() {
         return healing.leaderBucket() == Healing.LeaderBucket.CROSS_SLOT;
