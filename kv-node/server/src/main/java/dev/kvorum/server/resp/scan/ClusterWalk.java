@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -143,23 +144,29 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     public Future<Void> clear() {
         var begun = new AtomicLong();
         long startNs = System.nanoTime();
-        Function<Found, Future<Boolean>> deleting = found -> {
-            begun.addAndGet(found.keys().size());
-            return delete(found.keys()).map(true);
-        };
         return connection
                 .loop()
                 .walks()
-                .runShared(
-                        List.of(visible, connection.session().options().chosen()),
-                        walk -> each(walk, START, visible.commonPrefix(), deleting)
-                                .mapEmpty())
+                .runShared(List.of(visible, connection.session().options().chosen()), walk -> clear(walk, begun))
                 .onSuccess(_ -> {
                     if (begun.get() == 0) {
                         noteSharedDeletions(startNs);
                     }
                 })
                 .recover(failure -> begun.get() > 0 ? afterDeletions(failure) : Future.failedFuture(failure));
+    }
+
+    /** Lists the next page while it deletes one. It ends only when no deletion is under way, even after a failure. */
+    private Future<Void> clear(Walk walk, AtomicLong begun) {
+        var deleted = new AtomicReference<Future<Void>>(Future.succeededFuture());
+        Function<Found, Future<Boolean>> deleting = found -> deleted.get().map(_ -> {
+            begun.addAndGet(found.keys().size());
+            deleted.set(delete(found.keys()));
+            return true;
+        });
+        return each(walk, START, visible.commonPrefix(), deleting)
+                .eventually(deleted::get)
+                .compose(_ -> deleted.get());
     }
 
     /** Another connection's walk may have deleted the keys, and a {@code WAIT} on this one must cover that too. */
