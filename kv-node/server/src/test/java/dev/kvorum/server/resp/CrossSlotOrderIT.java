@@ -109,7 +109,12 @@ class CrossSlotOrderIT extends RespTalk {
     void noWriteTakesEffectBehindABlockingMoveThatHasFailed() {
         use(CrossSlot.ORDER_BY_CONNECTION);
         failWhen(request -> request.key().bytes()[0] == 'j', Failed.notApplied(ErrorCode.STORAGE_FULL, "full"));
-        assertThat(replies("BLMOVE j k LEFT LEFT 0; LPUSH q k; LLEN q")).endsWith("its pipeline has failed :0");
+        fixture.run(fixture.requests::hold);
+        socket.send("BLMOVE j k LEFT LEFT 0\r\nLPUSH q k\r\n");
+        fixture.waitUntilHeld(1);
+        socket.send("LPUSH q l\r\nLLEN q\r\nPING\r\n");
+        fixture.run(fixture.requests::release);
+        assertThat(socket.readThrough("+PONG\r\n")).endsWith("its pipeline has failed\r\n:0\r\n+PONG\r\n");
     }
 
     @Test

@@ -104,6 +104,12 @@ public final class Pipeline {
         return caller.holdsNextCommand();
     }
 
+    /** Whether more than one command is unanswered. One that holds the connection has no reply queued yet. */
+    boolean hasSeveralCommands() {
+        int begun = connection.owed.size() + (connection.listening().holds() ? 1 : 0);
+        return begun + (connection.hasInput() ? 1 : 0) > 1;
+    }
+
     /** Asks the gate whether the present command may run. If this returns false, the command has been refused. */
     boolean admit(CurrentRing.Bucket bucket, Operation first) {
         if (caller.admit(connection.turnNs() / 1_000_000)) {

@@ -69,9 +69,9 @@ public final class RespConnection {
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
         this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained), this::abort);
-        this.intake = new Intake(socket, loop, output, this::lookAgain, () -> owed.size() > (hasInput() ? 0 : 1));
-        this.turnWait = new TurnWait(loop, parser, input, this::onDrained);
         this.pipeline = new Pipeline(loop, this);
+        this.intake = new Intake(socket, loop, output, this::lookAgain, pipeline::hasSeveralCommands);
+        this.turnWait = new TurnWait(loop, parser, input, this::onDrained);
         this.admission = new Admission(this, loop.enter(socket, this::abort));
         socket.messageHandler(this::onMessage);
         socket.closeHandler(gone -> onClosed());
