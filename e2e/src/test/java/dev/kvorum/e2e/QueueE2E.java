@@ -50,9 +50,12 @@ class QueueE2E {
     void aMillionJobsOutlastAKillAndTwoResizes() throws IOException {
         try (ScaledCluster cluster = found()) {
             Node leader = leader(cluster);
-            try (Jobs jobs = new Jobs(doorsBeside(leader, cluster))) {
+            List<String> doors = doorsBeside(leader, cluster);
+            try (Jobs jobs = new Jobs(doors);
+                    GroupJobs group = new GroupJobs(doors)) {
                 jobs.fill(1_000_000);
                 double cost = costAgainstAShortQueue(leader);
+                group.start();
                 startAndKill(jobs, leader);
                 ground.awaitAnother(cluster.name(), leader, ScaledCluster.LIMIT);
                 for (int size : List.of(6, 3)) {
@@ -62,6 +65,7 @@ class QueueE2E {
                             + leader(cluster).name());
                     jobs.awaitPops(A_WHILE);
                 }
+                group.endUnharmed();
                 jobs.endUnharmed();
                 assertThat(cost).isLessThanOrEqualTo(2);
             }
