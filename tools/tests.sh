@@ -96,6 +96,18 @@ test_e2e() {
         KVORUM_E2E_GROUND=$2
         shift
         ;;
+      --soak)
+        case ${2:-} in '' | 0* | *[!0-9]* | ???????*) misuse '--soak needs a number of minutes, such as 90' ;; esac
+        # With the optimizing compiler, which the clients' TLS needs to be cheap.
+        options="$options -Dkvorum.e2e.minutes=$2 -Dkvorum.test.brief=-XX:+UseSerialGC"
+        classes=${classes:+$classes,}SoakE2E
+        shift
+        ;;
+      --seed)
+        case ${2:-} in '' | 0?* | *[!0-9]* | ??????????????????*) misuse '--seed needs a number' ;; esac
+        options="$options -Dkvorum.e2e.seed=$2"
+        shift
+        ;;
       -*) options="$options $1" ;;
       *) classes=${classes:+$classes,}$1 ;;
     esac

@@ -52,7 +52,11 @@ record SecuredCluster(Ground ground, String name) {
     }
 
     Binding binding() {
-        JsonNode secret = secret("shop-kvuser");
+        return binding("shop");
+    }
+
+    Binding binding(String user) {
+        JsonNode secret = secret(user + "-kvuser");
         return new Binding(
                 text(secret, "host"), text(secret, "username"), text(secret, "password"), text(secret, "ca.crt"));
     }

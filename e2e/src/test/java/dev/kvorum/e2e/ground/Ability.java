@@ -37,6 +37,8 @@ public enum Ability {
     CAPTURE("its nodes are not on loopback, tcpdump is not installed, or this is not root"),
     /** Tests can drop the packets between nodes on loopback. */
     LOOPBACK_FILTER("its nodes are not on loopback, nft or gcc is not installed, or this is not root"),
+    /** Tests can put the volumes of nodes on file systems of their own. */
+    LOOP_DEVICES("its volumes are elsewhere, loop devices or mkfs.ext4 are missing, or this is not root"),
     /** Tests can start client pods with {@code sh}, {@code wget} and {@code nc}. */
     CLIENT_POD("it runs no pods of ours, or busybox without libraries is not installed"),
     /** Tests can start containers of their own with Testcontainers. */

@@ -1,6 +1,7 @@
 package dev.kvorum.e2e.ground;
 
 import dev.kvorum.testkit.Shell;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -33,6 +34,9 @@ enum GroundKind {
             boolean isRoot = "root".equals(System.getProperty("user.name"));
             if (isRoot && Shell.has("nft") && Shell.has("gcc")) {
                 plain.add(Ability.LOOPBACK_FILTER);
+            }
+            if (isRoot && Shell.has("mkfs.ext4") && Files.exists(Path.of("/dev/loop-control"))) {
+                plain.add(Ability.LOOP_DEVICES);
             }
             if (isRoot && Shell.has("tcpdump")) {
                 plain.add(Ability.CAPTURE);

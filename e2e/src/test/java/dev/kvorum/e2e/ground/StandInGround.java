@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
 /**
@@ -24,6 +26,8 @@ public final class StandInGround implements Ground {
      */
     public static final String FIRST_NODE = "127.1.1.1";
 
+    private static final Pattern PROCESS =
+            Pattern.compile(" -Dkvorum.local.home=(.*) -Dkvorum.local.name=(\\S+) -Dkvorum.local.address=(\\S+) ");
     private static final Duration UP_LIMIT = Duration.ofMinutes(3);
     private static final Duration COMMAND_LIMIT = Duration.ofMinutes(2);
 
@@ -95,22 +99,29 @@ public final class StandInGround implements Ground {
         return nodes;
     }
 
-    /**
-     * Finds the restarted node in this machine's process list. Polling {@code ./kvorum status} would take CPU from the
-     * starting node.
-     */
     @Override
     public Optional<Node> successor(Node former) {
-        return ProcessHandle.allProcesses()
-                .filter(process -> process.pid() != pid(former) && isNamed(process, former.name()))
-                .findFirst()
-                .map(process -> new Node(former.name(), Long.toString(process.pid()), former.address()));
+        return running(former.name()).stream()
+                .filter(node -> node.name().equals(former.name()) && pid(node) != pid(former))
+                .findFirst();
     }
 
-    private boolean isNamed(ProcessHandle process, String name) {
-        String line = process.info().commandLine().orElse("");
-        return line.contains(" -Dkvorum.local.home=" + home.resolve(".kvorum") + " ")
-                && line.contains(" -Dkvorum.local.name=" + name + " ");
+    /**
+     * Finds the nodes whose names have this prefix in this machine's process list. Polling {@code ./kvorum status}
+     * would take CPU from them.
+     */
+    public List<Node> running(String prefix) {
+        List<Node> nodes = new ArrayList<>();
+        ProcessHandle.allProcesses().forEach(process -> {
+            Matcher line = PROCESS.matcher(process.info().commandLine().orElse(""));
+            if (line.find()
+                    && line.group(1).equals(home + "/.kvorum")
+                    && line.group(2).startsWith(prefix)) {
+                nodes.add(new Node(line.group(2), Long.toString(process.pid()), line.group(3)));
+            }
+        });
+        nodes.sort(Comparator.comparing(Node::name));
+        return nodes;
     }
 
     @Override

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Transfers among 1,000 accounts without hash tags, and audits of their sum. Balances may be negative. */
-final class Accounts {
+public final class Accounts {
 
     private static final int COUNT = 1_000;
     private static final int BUSY = 4;
@@ -43,7 +43,7 @@ final class Accounts {
     private Accounts() {}
 
     /** Safe to repeat. */
-    static void open(RoamingClient client) {
+    public static void open(RoamingClient client) {
         client.call(
                 "MSETNX",
                 KEYS.stream()
@@ -51,7 +51,7 @@ final class Accounts {
                         .toList());
     }
 
-    static boolean transferByMulti(RoamingClient client, SplittableRandom random) {
+    public static boolean transferByMulti(RoamingClient client, SplittableRandom random) {
         Transfer transfer = Transfer.any(random);
         String amount = Long.toString(transfer.amount);
         Said reply =
@@ -60,7 +60,7 @@ final class Accounts {
         return true;
     }
 
-    static boolean transferByWatch(RoamingClient client, SplittableRandom random) {
+    public static boolean transferByWatch(RoamingClient client, SplittableRandom random) {
         Transfer transfer = Transfer.any(random);
         client.call("WATCH", transfer.from, transfer.to);
         List<Long> before = RoamingClient.numbers(client.call("MGET", transfer.from, transfer.to));
@@ -69,13 +69,13 @@ final class Accounts {
                 List.of("SET", transfer.to, Long.toString(before.getLast() + transfer.amount)))));
     }
 
-    static boolean transferByScript(RoamingClient client, SplittableRandom random) {
+    public static boolean transferByScript(RoamingClient client, SplittableRandom random) {
         Transfer transfer = Transfer.any(random);
         client.call("EVAL", TRANSFER, "1", transfer.from, transfer.to, Long.toString(transfer.amount));
         return true;
     }
 
-    static boolean auditInAnyWay(RoamingClient client, SplittableRandom random) {
+    public static boolean auditInAnyWay(RoamingClient client, SplittableRandom random) {
         switch (random.nextInt(3)) {
             case 0 -> audit(client);
             case 1 -> checked("a script", client.call("EVAL", AUDIT, "0", Integer.toString(COUNT)));
@@ -89,7 +89,7 @@ final class Accounts {
     }
 
     /** Checks the sum, and returns the balances. */
-    static List<Long> audit(RoamingClient client) {
+    public static List<Long> audit(RoamingClient client) {
         return checked("MGET", client.call("MGET", KEYS));
     }
 

@@ -110,17 +110,9 @@ public final class CrossSlotLoad implements AutoCloseable {
         }
     }
 
-    /** A wrong answer fails at once. */
     private void untilAnswered(String in, Consumer<RoamingClient> requests) {
         try (RoamingClient client = new RoamingClient(nodes, in)) {
-            Awaitility.await("an answer")
-                    .atMost(PATIENCE)
-                    .pollInSameThread()
-                    .ignoreException(RoamingClient.Unavailable.class)
-                    .until(() -> {
-                        requests.accept(client);
-                        return true;
-                    });
+            client.untilAnswered(PATIENCE, () -> requests.accept(client));
         }
     }
 

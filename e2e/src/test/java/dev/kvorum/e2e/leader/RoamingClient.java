@@ -4,6 +4,7 @@ import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.RedisTalk.Said;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,40 +12,57 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A Redis connection for one thread. After a failure, it connects to a random node, whether that is healthy or not. It
  * repeats no request, and an error that no fault explains fails the test.
  */
-final class RoamingClient implements AutoCloseable {
+public final class RoamingClient implements AutoCloseable {
 
-    private static final int PORT = 6380;
+    public static final int PORT = 6380;
+
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Pattern REFUSED = Pattern.compile("-(CLUSTERDOWN|BUSY|LOADING) ");
     private static final Pattern UNKNOWN = Pattern.compile("-(TIMEOUT|NOQUORUM|ERR (overloaded|starting|fenced)) ");
 
     /** A request has failed in a way that a fault explains. */
-    static final class Unavailable extends RuntimeException {
-        final boolean mayBeApplied;
+    public static final class Unavailable extends RuntimeException {
+        public final boolean mayBeApplied;
 
-        private Unavailable(String kind, boolean mayBeApplied) {
+        public Unavailable(String kind, boolean mayBeApplied) {
             super(kind);
             this.mayBeApplied = mayBeApplied;
         }
     }
 
-    private final Supplier<List<Node>> nodes;
-    private final String bucket;
+    /** Opens a connection to some node. */
+    public interface Connector {
+        RedisTalk open() throws IOException;
+    }
+
+    private final Connector connector;
+    private final boolean mayTimeOut;
     private @Nullable RedisTalk talk;
 
     RoamingClient(Supplier<List<Node>> nodes, String bucket) {
-        this.nodes = nodes;
-        this.bucket = bucket;
+        this.mayTimeOut = true;
+        this.connector = () -> {
+            List<Node> all = nodes.get();
+            Node node = all.get(ThreadLocalRandom.current().nextInt(all.size()));
+            return new RedisTalk(RedisTalk.connect(node.address(), PORT, TIMEOUT)).prepare("KV.BUCKET", bucket);
+        };
+    }
+
+    /** The connections must have a timeout that outlasts every fault, because reaching it fails the test. */
+    public RoamingClient(Connector connector) {
+        this.mayTimeOut = false;
+        this.connector = connector;
     }
 
     /** The content of a string or a number. */
-    static String text(Said reply) {
+    public static String text(Said reply) {
         String head = reply.head();
         if (isNull(reply) || "$:".indexOf(head.charAt(0)) < 0) {
             throw new AssertionError("expected a value, but got " + reply);
@@ -52,27 +70,27 @@ final class RoamingClient implements AutoCloseable {
         return head.substring(head.startsWith(":") ? 1 : head.indexOf(' ') + 1);
     }
 
-    static List<Long> numbers(Said reply) {
+    public static List<Long> numbers(Said reply) {
         if (!reply.head().startsWith("*")) {
             throw new AssertionError("expected an array, but got " + reply);
         }
         return reply.elements().stream().map(one -> Long.valueOf(text(one))).toList();
     }
 
-    static boolean isNull(Said reply) {
+    public static boolean isNull(Said reply) {
         return reply.head().equals("$-1") || reply.head().equals("*-1");
     }
 
-    Said call(String... words) {
+    public Said call(String... words) {
         return pipeline(List.of(List.of(words)));
     }
 
-    Said call(String command, List<String> arguments) {
+    public Said call(String command, List<String> arguments) {
         return call(Stream.concat(Stream.of(command), arguments.stream()).toArray(String[]::new));
     }
 
     /** Returns the reply of {@code EXEC}. */
-    Said multi(List<List<String>> commands) {
+    public Said multi(List<List<String>> commands) {
         List<List<String>> all = new ArrayList<>(commands);
         all.addFirst(List.of("MULTI"));
         all.add(List.of("EXEC"));
@@ -80,14 +98,37 @@ final class RoamingClient implements AutoCloseable {
     }
 
     /** Returns the last reply, or throws for the first error. */
-    Said pipeline(List<List<String>> commands) {
+    public Said pipeline(List<List<String>> commands) {
         try {
             List<Said> replies = connection().askParsed(commands);
             replies.forEach(reply -> requireSuccess(reply.head()));
             return replies.getLast();
         } catch (IOException lost) {
             close();
+            requireExplained(lost);
             throw new Unavailable("no reply", true);
+        }
+    }
+
+    /** Repeats the requests after a failure. A wrong answer fails at once. */
+    public void untilAnswered(Duration patience, Runnable requests) {
+        Awaitility.await("an answer")
+                .atMost(patience)
+                .pollInSameThread()
+                .ignoreException(Unavailable.class)
+                .until(() -> {
+                    requests.run();
+                    return true;
+                });
+    }
+
+    private void requireExplained(IOException failure) {
+        Throwable cause = failure.getCause();
+        if (cause instanceof RedisTalk.ErrorReply) {
+            requireSuccess("-" + cause.getMessage());
+        }
+        if (!mayTimeOut && (failure instanceof SocketTimeoutException || cause instanceof SocketTimeoutException)) {
+            throw new AssertionError("a connection has hung", failure);
         }
     }
 
@@ -104,11 +145,10 @@ final class RoamingClient implements AutoCloseable {
 
     private RedisTalk connection() {
         if (talk == null) {
-            List<Node> all = nodes.get();
-            Node node = all.get(ThreadLocalRandom.current().nextInt(all.size()));
             try {
-                talk = new RedisTalk(RedisTalk.connect(node.address(), PORT, TIMEOUT)).prepare("KV.BUCKET", bucket);
+                talk = connector.open();
             } catch (IOException down) {
+                requireExplained(down);
                 throw new Unavailable("no connection", false);
             }
         }

@@ -13,15 +13,23 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** Repeats steps on virtual threads, and collects what they throw. */
-final class Workers {
+public final class Workers {
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
-    private final SplittableRandom seeds = new SplittableRandom(1);
+    private final SplittableRandom seeds;
     private volatile boolean running = true;
 
+    Workers() {
+        this(1);
+    }
+
+    public Workers(long seed) {
+        seeds = new SplittableRandom(seed);
+    }
+
     /** Starts so many workers. Each pauses for a random time between its steps, on average {@code pauseMs}. */
-    void start(int count, int pauseMs, Consumer<SplittableRandom> step) {
+    public void start(int count, int pauseMs, Consumer<SplittableRandom> step) {
         for (int worker = 0; worker < count; worker++) {
             SplittableRandom random = seeds.split();
             threads.execute(() -> repeat(random, pauseMs, step));
@@ -29,9 +37,13 @@ final class Workers {
     }
 
     /** Waits for the steps that have begun, and returns all failures. */
-    List<Throwable> stop() {
+    public List<Throwable> stop() {
         running = false;
         threads.close();
+        return failures();
+    }
+
+    public List<Throwable> failures() {
         return List.copyOf(failures);
     }
 

@@ -17,17 +17,21 @@ public record TlsClient(String ca, String host) {
 
     /** Begins TLS on a connection to a node, whose certificate must name {@link #host}. No session is resumed. */
     public SSLSocket secure(Socket plain) throws IOException {
+        var socket = (SSLSocket) trusting(ca).getSocketFactory().createSocket(plain, host, plain.getPort(), true);
+        SSLParameters parameters = socket.getSSLParameters();
+        parameters.setEndpointIdentificationAlgorithm("HTTPS");
+        socket.setSSLParameters(parameters);
+        socket.startHandshake();
+        return socket;
+    }
+
+    public static SSLContext trusting(String ca) throws IOException {
         try {
             var trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(trustStore(ca));
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
-            var socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, plain.getPort(), true);
-            SSLParameters parameters = socket.getSSLParameters();
-            parameters.setEndpointIdentificationAlgorithm("HTTPS");
-            socket.setSSLParameters(parameters);
-            socket.startHandshake();
-            return socket;
+            return context;
         } catch (GeneralSecurityException unusable) {
             throw new IOException(unusable);
         }

@@ -1,0 +1,154 @@
+package dev.kvorum.e2e;
+
+import dev.kvorum.client.ClientOptions;
+import dev.kvorum.client.ClientSecurity;
+import dev.kvorum.client.KvorumClient;
+import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.e2e.ground.StandInGround;
+import dev.kvorum.e2e.leader.RoamingClient;
+import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.RedisTalk;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.dns.AddressResolverOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** A cluster of {@code soak.yaml} on the stand-in, with its users. Each zone's first node has a {@link LoopVolume}. */
+final class SoakCluster implements AutoCloseable {
+
+    static final List<String> ZONES = List.of("zone-a", "zone-b", "zone-c");
+    static final Duration LIMIT = Duration.ofMinutes(8);
+
+    /** Far longer than a node is paused. A request that waits so long has a hung connection. */
+    private static final Duration HUNG = Duration.ofSeconds(45);
+
+    private final StandInGround ground;
+    private final String name;
+    private final SortedMap<String, LoopVolume> volumes = new TreeMap<>();
+    private final Vertx vertx;
+    private final AdminClient admin;
+    private final Map<String, Binding> users;
+    private volatile List<Node> nodes;
+
+    /** @param more further fields of the KVCluster's spec, in one line of YAML */
+    SoakCluster(StandInGround ground, String name, String more) throws IOException {
+        this.ground = ground;
+        this.name = name;
+        ZONES.forEach(zone -> ground.run("cordon", zone));
+        ground.apply(Files.readString(ground.home().resolve("e2e/src/test/resources/soak.yaml"))
+                .replace("$NAME", name)
+                .replace("$MORE", more)
+                .replace("$LIBRARY", LoopbackFilter.buildLibrary(ground.home()).toString()));
+        for (String zone : ZONES) {
+            volumes.put(firstNodeOf(zone), new LoopVolume(directoryOf("data-" + firstNodeOf(zone))));
+            ground.run("uncordon", zone);
+        }
+        ground.awaitReady(name, LIMIT);
+        users = Map.of("app", user("app"), "jobs", user("jobs"));
+        admin = AdminClient.overTls(ground, name);
+        nodes = ground.running(name);
+        // The client finds the nodes in the stand-in's hosts file. A name that has left it is asked of nobody.
+        vertx = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions()
+                        .setHostsPath(ground.home().resolve(".kvorum/hosts").toString())
+                        .setHostsRefreshPeriod(1_000)
+                        .setQueryTimeout(100)
+                        .addServer("127.0.0.1:9")));
+    }
+
+    String name() {
+        return name;
+    }
+
+    String firstNodeOf(String zone) {
+        return name + "-" + zone + "-0";
+    }
+
+    /** The node that is never restarted, so that leaks show. */
+    String survivor() {
+        return firstNodeOf(ZONES.getFirst());
+    }
+
+    SortedMap<String, LoopVolume> volumes() {
+        return volumes;
+    }
+
+    /** The nodes whose processes run now, ready or not. */
+    List<Node> findNodes() {
+        List<Node> found = ground.running(name);
+        nodes = found.isEmpty() ? nodes : found;
+        return found;
+    }
+
+    boolean isReady(Node node) {
+        return admin.look(node, "/health/ready").path("status").asText().equals("ok");
+    }
+
+    String field(String path) {
+        return ground.run("get", "kvc/" + name, "-o", "jsonpath={" + path + "}");
+    }
+
+    /** A client on the single endpoint, which connects to any node, whether that is healthy or not. */
+    RoamingClient client(String bucket) {
+        Binding user = users.get(bucket.equals("redis") ? "jobs" : "app");
+        return new RoamingClient(() -> {
+            List<Node> all = nodes;
+            String address =
+                    all.get(ThreadLocalRandom.current().nextInt(all.size())).address();
+            return new RedisTalk(user.secure(RedisTalk.connect(address, RoamingClient.PORT, HUNG)))
+                    .prepare("AUTH", user.username(), user.password())
+                    .prepare("KV.BUCKET", bucket);
+        });
+    }
+
+    KvorumClient javaClient() {
+        Binding user = users.get("app");
+        String uri = ZONES.stream()
+                .map(zone -> firstNodeOf(zone) + "." + name + "-nodes.default.svc")
+                .collect(Collectors.joining(",", "kvorums://", ""));
+        return KvorumClient.connect(
+                vertx,
+                uri,
+                ClientOptions.defaults(),
+                ClientSecurity.none().withTrustedCa(user.ca()).withPassword(user.username(), user.password()));
+    }
+
+    static void await(String what, BooleanSupplier condition) {
+        Pause.until(what, LIMIT, Duration.ofSeconds(1), condition);
+    }
+
+    private Path directoryOf(String claim) {
+        await(
+                claim + " is bound",
+                () -> ground.kubectl("get", "pvc/" + claim, "-o", "jsonpath={.status.phase}")
+                        .out()
+                        .equals("Bound"));
+        String volume = ground.get("pvc/" + claim).at("/spec/volumeName").asText();
+        return Path.of(ground.get("pv/" + volume).at("/spec/hostPath/path").asText());
+    }
+
+    private Binding user(String user) {
+        ground.run("wait", "--for=condition=Ready", "kvuser/" + name + "-" + user, "--timeout=2m");
+        return new SecuredCluster(ground, name).binding(name + "-" + user);
+    }
+
+    /** Leaves the backups. */
+    @Override
+    public void close() {
+        vertx.close().await();
+        admin.close();
+        ground.run("delete", "kvc/" + name, "kvuser/" + name + "-app", "kvuser/" + name + "-jobs", "--wait=false");
+        await("the nodes have stopped", () -> findNodes().isEmpty());
+        volumes.values().forEach(LoopVolume::close);
+    }
+}

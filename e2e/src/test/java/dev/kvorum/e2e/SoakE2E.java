@@ -1,0 +1,203 @@
+package dev.kvorum.e2e;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.e2e.ground.Ability;
+import dev.kvorum.e2e.ground.Grounds;
+import dev.kvorum.e2e.ground.Needs;
+import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.e2e.ground.StandInGround;
+import dev.kvorum.e2e.soak.Measure;
+import dev.kvorum.e2e.soak.SoakLoad;
+import dev.kvorum.e2e.soak.SoakPage;
+import dev.kvorum.e2e.soak.Throughput;
+import dev.kvorum.e2e.soak.Timeline;
+import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Pause;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The soak test: a {@link SoakLoad} under {@link SoakFaults}, on a cluster with TLS, users, backups and autoscaling.
+ * The load has a rush in each cycle of about half an hour, for which the cluster grows to six nodes. The first cycle
+ * fills the caches. A node that is never restarted must then need no more resources in the last cycle than in the
+ * second. In the end, a new cluster is restored from the last backup, and must hold all that was acknowledged.
+ */
+@Needs({Ability.LOOPBACK_FILTER, Ability.LOOP_DEVICES, Ability.SIX_NODES})
+@Order(Grounds.AFTER_DEMO)
+class SoakE2E {
+
+    private static final int MINUTES = Integer.getInteger("kvorum.e2e.minutes", 10);
+    private static final long SEED = Long.getLong("kvorum.e2e.seed", 1);
+    private static final int CYCLES = Math.max(1, MINUTES / 30);
+    private static final double MAX_GROWTH = 1.1;
+    private static final Duration REST = Duration.ofSeconds(8);
+
+    private final StandInGround ground = (StandInGround) Grounds.empty();
+    private final Path directory = ground.home().resolve("target/soak");
+    private final List<String> findings = new ArrayList<>();
+    private final List<Timeline.Span> cycles = new ArrayList<>();
+    private final SortedMap<String, String> backupJobs = new TreeMap<>();
+    private final Throughput throughput = new Throughput();
+    private final Timeline timeline = new Timeline(() -> ScaledCluster.secondsSince(this.begunNs));
+    private long begunNs = System.nanoTime();
+    private SoakCluster cluster;
+    private SoakLoad load;
+    private SoakFaults faults;
+    private SoakRecorder recorder;
+    private Node survivor;
+
+    @Test
+    void faultsAndResizesLoseNothingAndLeakNothing() throws IOException {
+        Directories.delete(directory);
+        Files.createDirectories(directory);
+        try {
+            String backup = soak();
+            String restore = "restore: {backup: " + backup + ", store: {claimName: soak-backups, prefix: soak}}";
+            try (SoakCluster restored = new SoakCluster(ground, "restored", restore)) {
+                load.verify(restored::client);
+            }
+            note("A new cluster was restored from the last backup, " + backup + ", and holds the same.");
+            assertFlat();
+            writePage("passed");
+        } catch (IOException | RuntimeException | AssertionError failure) {
+            note("Failed: " + failure + (failure.getCause() == null ? "" : ", caused by " + failure.getCause()));
+            writePage("failed");
+            throw failure;
+        } finally {
+            System.out.println("The plots are in " + directory.resolve("index.html"));
+            ground.kubectl("delete", "pvc/soak-backups", "--wait=false");
+        }
+    }
+
+    /** Returns the id of the last backup. */
+    private String soak() throws IOException {
+        String backups = "backup: {store: {claimName: soak-backups, prefix: soak}, schedule: '*/2 * * * *',"
+                + " rehearse: '5-59/10 * * * *', fullEvery: 10m, keep: 20m}";
+        try (var started = new SoakCluster(ground, "soak", backups);
+                var clients = new SoakLoad(started::client, throughput, SEED)) {
+            cluster = started;
+            load = clients;
+            survivor = cluster.findNodes().getFirst();
+            load.start(cluster.javaClient());
+            begunNs = System.nanoTime();
+            faults = new SoakFaults(ground, cluster, timeline, SEED);
+            Path logs = ground.home().resolve(".kvorum/logs");
+            try (var sampling = new SoakRecorder(cluster, timeline, throughput, logs, directory)) {
+                recorder = sampling;
+                for (int cycle = 0; cycle < CYCLES; cycle++) {
+                    runCycle(60.0 * MINUTES / CYCLES);
+                }
+            } finally {
+                note(faults.count() + " faults and " + 2 * cycles.size() + " resizes have ended.");
+                note("Operations that succeeded: " + load.done());
+                note("Operations that failed, by error: " + load.failed());
+                note(Collections.frequency(backupJobs.values(), "Completed")
+                        + " scheduled backup jobs have completed.");
+            }
+            return endUnharmed();
+        }
+    }
+
+    private void runCycle(double seconds) throws IOException {
+        double from = timeline.now();
+        double planned = cycles.size() * seconds;
+        disturbUntil(planned + 0.3 * seconds);
+        load.beginRush();
+        resizeUntil(6, planned + 0.65 * seconds);
+        load.endRush();
+        resizeUntil(3, planned + seconds);
+        cycles.add(new Timeline.Span(from, timeline.now()));
+    }
+
+    /** The autoscaler starts no scale-down while nodes keep failing, so faults wait until it has decided. */
+    private void resizeUntil(int size, double endSecond) throws IOException {
+        SoakCluster.await("the autoscaler wants " + size + " nodes", () -> {
+            load.assertRight();
+            return cluster.field(".status.autoscaler.targetReplicas").equals(Integer.toString(size));
+        });
+        System.out.printf("%5.0f s: %s%n", timeline.now(), cluster.field(".status.autoscaler.reason"));
+        disturbUntil(endSecond);
+        SoakCluster.await("the cluster has " + size + " nodes", () -> {
+            load.assertRight();
+            return cluster.findNodes().size() == size
+                    && cluster.field(".status.phase").equals("Ready");
+        });
+    }
+
+    private void disturbUntil(double endSecond) throws IOException {
+        do {
+            faults.injectNext();
+            load.awaitProgress();
+            assertThat(cluster.findNodes()).as("the running nodes").contains(survivor);
+            noteBackupJobs();
+            writePage("running");
+            Pause.of(REST);
+            recorder.sampleHeap(survivor);
+        } while (timeline.now() < endSecond);
+    }
+
+    /** The operator keeps only the last few objects, so they are collected as the run goes. */
+    private void noteBackupJobs() {
+        for (JsonNode job : ground.get("kvbackups").path("items")) {
+            String phase = job.at("/status/phase").asText();
+            assertThat(phase).as("%s", job.path("status")).isNotIn("Failed", "Partial");
+            backupJobs.put(job.at("/metadata/name").asText(), phase);
+        }
+        assertThat(cluster.field(".status.backup.rehearsalFailure")).isEmpty();
+    }
+
+    private String endUnharmed() throws IOException {
+        load.close();
+        load.assertRight();
+        load.verify(cluster::client);
+        note("No answer was wrong, no connection hung, and the cluster holds all that was acknowledged.");
+        faults.assertNoCrash();
+        assertThat(recorder.loggedErrors()).isEmpty();
+        note("No process crashed, and no node logged an error.");
+        ground.declare("KVBackup", "last", "cluster: soak");
+        ground.run("wait", "--for=condition=Complete", "kvbackup/last", "--timeout=90s");
+        JsonNode status = ground.get("kvbackup/last").path("status");
+        assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Completed");
+        ground.run("delete", "kvbackup/last");
+        return status.path("backup").asText();
+    }
+
+    private void assertFlat() {
+        if (CYCLES < 3) {
+            note("Growth is judged only in runs of 90 minutes or more.");
+            return;
+        }
+        List<Measure> grown = new ArrayList<>();
+        for (Measure measure : Measure.RESOURCES) {
+            double before = timeline.level(measure, survivor.name(), cycles.get(1));
+            double after = timeline.level(measure, survivor.name(), cycles.getLast());
+            note("%s, on %s: %.0f in the second cycle, and %.0f in the last."
+                    .formatted(measure.title(), survivor.name(), before, after));
+            if (after > before * MAX_GROWTH) {
+                grown.add(measure);
+            }
+        }
+        assertThat(grown).as("what has grown by more than a tenth").isEmpty();
+    }
+
+    private void note(String finding) {
+        findings.add(finding);
+        System.out.println(finding);
+    }
+
+    private void writePage(String state) throws IOException {
+        String title = "Soak test of " + MINUTES + " minutes with seed " + SEED + ": " + state;
+        Files.writeString(directory.resolve("index.html"), SoakPage.of(title, findings, timeline));
+    }
+}

@@ -1,0 +1,224 @@
+package dev.kvorum.e2e.soak;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.client.KvorumClient;
+import dev.kvorum.e2e.leader.Accounts;
+import dev.kvorum.e2e.leader.RoamingClient;
+import dev.kvorum.e2e.leader.Workers;
+import dev.kvorum.e2e.soak.Versions.Promise;
+import dev.kvorum.testkit.Pause;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+
+/** Runs the applications in the buckets of {@code soak.yaml}. Requests may fail, but no answer may be wrong. */
+public final class SoakLoad implements AutoCloseable {
+
+    /** The nodes' {@code requestTimeoutMs}. */
+    static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final int PAUSE_MS = 150;
+    private static final int RUSH_CLIENTS = 14;
+    private static final int RUSH_PAUSE_MS = 30;
+
+    /** Clients move on now and then, or the nodes that have just started would have none. */
+    private static final int STEPS_PER_CONNECTION = 200;
+
+    private record Client(String kind, String bucket, Application application) {}
+
+    private final Function<String, RoamingClient> connections;
+    private final Throughput throughput;
+    private final List<Client> clients = new ArrayList<>();
+    private final List<RoamingClient> opened = new ArrayList<>();
+    private final Map<String, Long> done = new ConcurrentSkipListMap<>();
+    private final Map<String, Long> failed = new ConcurrentSkipListMap<>();
+    private final Archive archive = new Archive();
+    private final Workers workers;
+    private volatile boolean isRush;
+
+    /** @param connections makes a client of a bucket */
+    public SoakLoad(Function<String, RoamingClient> connections, Throughput throughput, long seed) {
+        this.connections = connections;
+        this.throughput = throughput;
+        this.workers = new Workers(seed);
+    }
+
+    public void start(KvorumClient java) {
+        prepare("default", client -> {
+            archive.fill(client);
+            return archive;
+        });
+        start("archive reads", "default", PAUSE_MS, archive);
+        for (int i = 0; i < RUSH_CLIENTS; i++) {
+            run(new Client("reads in a rush", "default", archive), RUSH_PAUSE_MS, () -> isRush);
+        }
+        for (String bucket : List.of("default", "lww", "locks", "spread")) {
+            start("keys", bucket, PAUSE_MS, new OverwrittenKeys("key:", 300, new Values(9_000), Promise.LATEST));
+        }
+        start("keys", "sloppy", PAUSE_MS, new OverwrittenKeys("key:", 300, new Values(9_000), Promise.EVENTUAL));
+        start("keys", "redis", 3 * PAUSE_MS, new OverwrittenKeys("key:", 30, new Values(500_000), Promise.LATEST));
+        for (String prefix : List.of("page:", "image:")) {
+            var keys = new OverwrittenKeys(prefix, 1_000, new Values(60_000), Promise.LATEST_OR_EVICTED);
+            start("cached " + prefix.replace(':', 's'), "cache", PAUSE_MS / 2, keys);
+        }
+        for (String bucket : List.of("default", "locks")) {
+            start("sessions", bucket, PAUSE_MS / 2, new Sessions());
+            start("counter", bucket, PAUSE_MS, new OwnCounter("counter"));
+        }
+        start("counter", "redis", PAUSE_MS, new OwnCounter("left", "right"));
+        start("counter", "spread", PAUSE_MS, new OwnCounter("left", "right"));
+        startQueue("list jobs", "redis", JobQueue.inAList());
+        startQueue("list jobs", "spread", JobQueue.inAList());
+        startQueue("stream jobs", "redis", prepare("redis", JobQueue::inAStream));
+        startTransfers();
+        start("watched writes", "locks", PAUSE_MS, new WatchedKeys(java.bucket("locks")));
+    }
+
+    /** A rush adds more requests than all other clients send. */
+    public void beginRush() {
+        isRush = true;
+    }
+
+    public void endRush() {
+        isRush = false;
+    }
+
+    /** Waits until each kind of client has succeeded more often than its open steps can explain. */
+    public void awaitProgress() {
+        Map<String, Long> before = Map.copyOf(done);
+        Awaitility.await("progress")
+                .atMost(PATIENCE)
+                .failFast(this::assertRight)
+                .untilAsserted(() -> assertThat(clients)
+                        .filteredOn(client ->
+                                done.getOrDefault(client.kind, 0L) <= before.getOrDefault(client.kind, 0L) + 2)
+                        .extracting(Client::kind)
+                        .as("the clients without progress; failed have %s", failed)
+                        .isEmpty());
+    }
+
+    /** Fails if any answer so far was wrong or missing. */
+    public void assertRight() {
+        List<Throwable> failures = workers.failures();
+        if (!failures.isEmpty()) {
+            throw new AssertionError(failures.size() + " answers were wrong or missing", failures.getFirst());
+        }
+    }
+
+    /** Checks that a cluster holds all that was acknowledged. Call it after {@link #close}. */
+    public void verify(Function<String, RoamingClient> cluster) {
+        for (Client client : clients) {
+            try (RoamingClient connection = cluster.apply(client.bucket)) {
+                connection.untilAnswered(PATIENCE, () -> client.application.verify(connection));
+            } catch (AssertionError wrong) {
+                throw new AssertionError(client.kind + ": " + wrong.getMessage(), wrong);
+            }
+        }
+    }
+
+    /** The operations that have succeeded, by kind. */
+    public Map<String, Long> done() {
+        return done;
+    }
+
+    /** The operations that have failed, by error. */
+    public Map<String, Long> failed() {
+        return failed;
+    }
+
+    private void startQueue(String kind, String bucket, JobQueue queue) {
+        IntStream.range(0, 2).forEach(i -> start(kind + " finished", bucket, 1, queue.consumer("consumer-" + i)));
+        start(kind + " added", bucket, PAUSE_MS, queue.producer());
+    }
+
+    private void startTransfers() {
+        prepare("spread", client -> {
+            Accounts.open(client);
+            return client;
+        });
+        start("transfers by MULTI", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByMulti));
+        start("transfers by WATCH", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByWatch));
+        start("transfers by script", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByScript));
+        start("audits", "spread", 20 * PAUSE_MS, onAccounts(Accounts::auditInAnyWay));
+    }
+
+    private static Application onAccounts(BiPredicate<RoamingClient, SplittableRandom> step) {
+        return new Application() {
+            @Override
+            public boolean step(RoamingClient client, SplittableRandom random) {
+                return step.test(client, random);
+            }
+
+            @Override
+            public void verify(RoamingClient client) {
+                Accounts.audit(client);
+            }
+        };
+    }
+
+    private <T> T prepare(String bucket, Function<RoamingClient, T> preparation) {
+        List<T> result = new ArrayList<>();
+        try (RoamingClient client = connections.apply(bucket)) {
+            client.untilAnswered(PATIENCE, () -> result.add(preparation.apply(client)));
+        }
+        return result.getFirst();
+    }
+
+    private void start(String kind, String bucket, int pauseMs, Application application) {
+        clients.add(new Client(kind + " in " + bucket, bucket, application));
+        run(clients.getLast(), pauseMs, () -> true);
+    }
+
+    private void run(Client client, int pauseMs, BooleanSupplier isActive) {
+        RoamingClient connection = connections.apply(client.bucket);
+        opened.add(connection);
+        workers.start(1, pauseMs, random -> {
+            if (isActive.getAsBoolean()) {
+                step(client, connection, random);
+            } else {
+                connection.close();
+                Pause.of(Duration.ofSeconds(1));
+            }
+        });
+    }
+
+    private void step(Client client, RoamingClient connection, SplittableRandom random) {
+        long begunNs = System.nanoTime();
+        try {
+            if (client.application.step(connection, random)) {
+                done.merge(client.kind, 1L, Long::sum);
+                throughput.onDone();
+                if (!client.application.waits()) {
+                    throughput.onLatency(System.nanoTime() - begunNs);
+                }
+            }
+        } catch (RoamingClient.Unavailable failure) {
+            failed.merge(String.valueOf(failure.getMessage()), 1L, Long::sum);
+            throughput.onFailed();
+            Pause.of(Duration.ofMillis(PAUSE_MS));
+        } catch (AssertionError wrong) {
+            throw new AssertionError(Instant.now() + ", " + client.kind, wrong);
+        }
+        if (random.nextInt(STEPS_PER_CONNECTION) == 0) {
+            connection.close();
+        }
+    }
+
+    /** Waits for the steps that have begun. */
+    @Override
+    public void close() {
+        workers.stop();
+        opened.forEach(RoamingClient::close);
+    }
+}

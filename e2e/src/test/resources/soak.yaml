@@ -1,0 +1,64 @@
+# The cluster of SoakE2E.
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata: {name: soak-backups}
+spec:
+  accessModes: [ReadWriteMany]
+  resources:
+    requests: {storage: 10Gi}
+---
+apiVersion: kvorum.dev/v1alpha1
+kind: KVCluster
+metadata: {name: $NAME}
+spec:
+  replicas: 3
+  shards: 64
+  zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
+  security: {tls: Required, anonymous: false}
+  storage: {size: 2Gi, whenDeleted: Delete, whenScaled: Delete}
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 1Gi}
+  autoscaling:
+    mode: Auto
+    minReplicas: 3
+    maxReplicas: 6
+    targets: {opsPerNode: 90}
+    scaleUp: {stabilizationSeconds: 20}
+    scaleDown: {stabilizationSeconds: 30}
+  # Small caches and a touched heap reach their full size early, so later growth is a leak.
+  config: {objectCacheBytes: "16777216", blockCacheBytes: "16777216"}
+  pod:
+    env:
+    - {name: LD_PRELOAD, value: "$LIBRARY"}
+    - {name: JAVA_TOOL_OPTIONS, value: "-XX:+AlwaysPreTouch"}
+  redis: true
+  buckets:
+  - {name: default}
+  - {name: lww, conflict: lww}
+  - {name: sloppy, sloppy: true}
+  - {name: locks, mode: leader}
+  - {name: cache, mode: leader, oneSlot: true, maxPairBytes: 131072, maxBytes: 8Mi}
+  - {name: spread, mode: leader, crossSlot: true, scripts: true}
+  $MORE
+---
+apiVersion: kvorum.dev/v1alpha1
+kind: KVUser
+metadata: {name: $NAME-app}
+spec:
+  cluster: {name: $NAME}
+  defaultBucket: default
+  rights:
+  - {bucket: default, allow: [read, write]}
+  - {bucket: lww, allow: [read, write]}
+  - {bucket: sloppy, allow: [read, write]}
+  - {bucket: locks, allow: [read, write]}
+  - {bucket: cache, allow: [read, write]}
+  - {bucket: spread, allow: [read, write]}
+---
+apiVersion: kvorum.dev/v1alpha1
+kind: KVUser
+metadata: {name: $NAME-jobs}
+spec:
+  cluster: {name: $NAME}
+  defaultBucket: redis
