@@ -39,6 +39,11 @@ public record MemberReport(
         return state.equals("dead");
     }
 
+    /** Whether the member is dead, or has left. */
+    public boolean isGone() {
+        return isDead() || state.equals("left");
+    }
+
     /** Whether the member's volume was declared lost. */
     public boolean isLost() {
         return "lost".equals(authority);

@@ -7,8 +7,10 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.node.TransitionReport;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,23 +35,57 @@ public sealed interface NodeAnswer {
      * @param copying the progress of copying its shards from other replicas; null unless it does so
      * @param transitions which nodes are to hold the shards; null if the node is in no cluster, is too old to move
      *     shards, or is fenced
+     * @param leads whether the node says that it is the authority's leader
+     * @param cutOff by id, the members that the node holds to be gone or has no link to. Like {@code leads}, it is
+     *     derived once, because a reconcile asks for it for each pair of nodes
      */
     record Answered(
             NodeReport report,
             List<MemberReport> members,
             @Nullable CopyReport copying,
             @Nullable TransitionReport transitions,
-            @Nullable RingReport ring)
+            @Nullable RingReport ring,
+            boolean leads,
+            Map<String, MemberReport> cutOff)
             implements NodeAnswer {
 
-        public Answered {
-            members = List.copyOf(members);
+        public Answered(
+                NodeReport report,
+                List<MemberReport> members,
+                @Nullable CopyReport copying,
+                @Nullable TransitionReport transitions,
+                @Nullable RingReport ring) {
+            this(
+                    report,
+                    List.copyOf(members),
+                    copying,
+                    transitions,
+                    ring,
+                    members.stream()
+                            .anyMatch(member -> member.leads() && member.id().equals(report.id())),
+                    members.stream()
+                            .filter(member -> member.unlinked() || member.isGone())
+                            .collect(
+                                    Collectors.toUnmodifiableMap(MemberReport::id, member -> member, (one, _) -> one)));
         }
 
-        /** Whether the node says that it is the authority's leader. */
-        public boolean leads() {
+        /** Whether the node says that it is a voter of the authority, and so may lead it at any moment. */
+        boolean votes() {
             return members.stream()
-                    .anyMatch(member -> member.leads() && member.id().equals(report.id()));
+                    .anyMatch(member -> member.votes() && member.id().equals(report.id()));
+        }
+
+        /** How many entries the node's lists have, which is what fetching them costs. */
+        int entries() {
+            return members.size()
+                    + (transitions == null
+                            ? 0
+                            : transitions.owners().size() + transitions.moves().size());
+        }
+
+        @Nullable
+        String changeId() {
+            return transitions == null ? null : transitions.changeId();
         }
 
         boolean isMoving() {
@@ -71,7 +107,7 @@ public sealed interface NodeAnswer {
         }
 
         Answered with(@Nullable RingReport held) {
-            return new Answered(report, members, copying, transitions, held);
+            return new Answered(report, members, copying, transitions, held, leads, cutOff);
         }
     }
 

@@ -17,6 +17,7 @@ import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -85,8 +86,14 @@ public class NodePoller implements NodeWatch {
     @Override
     public Map<String, NodeAnswer> watch(ClusterRef cluster, Map<String, Door> doors, Pace pace) {
         var answers = new TreeMap<String, NodeAnswer>();
+        PollBudget budget = asked.entrySet().stream()
+                .filter(known -> known.getKey().cluster().equals(cluster))
+                .findAny()
+                .map(known -> known.getValue().budget)
+                .orElseGet(PollBudget::new);
+        budget.onNodes(doors.size());
         doors.forEach((pod, door) -> {
-            Asked node = asked.computeIfAbsent(new Target(cluster, pod, door), this::begin);
+            Asked node = asked.computeIfAbsent(new Target(cluster, pod, door), target -> begin(target, budget));
             node.watchedAt = Instant.now();
             node.pause = switch (pace) {
                 case SETTLING -> settings.pollWhileSettling();
@@ -111,8 +118,8 @@ public class NodePoller implements NodeWatch {
         threads.shutdownNow();
     }
 
-    private Asked begin(Target target) {
-        var node = new Asked();
+    private Asked begin(Target target, PollBudget budget) {
+        var node = new Asked(budget);
         threads.execute(() -> askUntilForgotten(target, node));
         return node;
     }
@@ -126,7 +133,8 @@ public class NodePoller implements NodeWatch {
                     wake.accept(target.cluster());
                 }
                 boolean isMoving = answer instanceof Answered answered && answered.isMoving();
-                Thread.sleep(isMoving && node.pause.compareTo(MOVING_PAUSE) < 0 ? MOVING_PAUSE : node.pause);
+                Duration pause = node.budget.pause(node.pause);
+                Thread.sleep(isMoving && pause.compareTo(MOVING_PAUSE) < 0 ? MOVING_PAUSE : pause);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -141,11 +149,22 @@ public class NodePoller implements NodeWatch {
             return switch (report.state()) {
                 case STARTING -> new NodeAnswer.Silent(Objects.requireNonNullElse(report.reason(), "is starting"));
                 case EMPTY -> new NodeAnswer.Answered(report, List.of(), null, null, null);
-                case RECOVERING, READY, FENCED, DRAINING -> askMember(door, node, report);
+                case RECOVERING, READY, FENCED, DRAINING ->
+                    node.answer instanceof Answered former && isStillGood(former, node, report)
+                            ? former
+                            : askMember(door, node, report);
             };
         } catch (NodeAdminException e) {
             return new NodeAnswer.Silent(Objects.requireNonNullElse(e.getMessage(), "does not answer"));
         }
+    }
+
+    private boolean isStillGood(Answered former, Asked node, NodeReport report) {
+        return progressClock.instant().isBefore(node.listsDueAt)
+                && report.state() == NodeReport.State.READY
+                && report.isLike(former.report())
+                && Objects.equals(report.id(), former.report().id())
+                && !node.budget.isOutdated(former);
     }
 
     private @Nullable CopyReport copying(Door door, Asked node) {
@@ -169,15 +188,16 @@ public class NodePoller implements NodeWatch {
      * leader is passed on every five seconds, to keep the status current.
      */
     private Answered askMember(Door door, Asked node, NodeReport report) {
-        var answer = new Answered(
+        Answered answer = node.budget.fetch(() -> new Answered(
                 report,
                 sorted(admin.members(door)),
                 report.state() == NodeReport.State.RECOVERING ? copying(door, node) : null,
                 report.state() == NodeReport.State.FENCED
                         ? null
-                        : admin.transitions(door).orElse(null),
-                null);
+                        : node.budget.shared(admin.transitions(door).orElse(null)),
+                null));
         Instant now = progressClock.instant();
+        node.listsDueAt = now.plus(node.budget.life(answer).truncatedTo(ChronoUnit.SECONDS));
         if (node.answer instanceof Answered former
                 && answer.continues(former)
                 && (!answer.leads() || now.isBefore(node.movesDueAt))) {
@@ -210,10 +230,16 @@ public class NodePoller implements NodeWatch {
     private record Target(ClusterRef cluster, String pod, Door door) {}
 
     private static final class Asked {
+        final PollBudget budget;
         volatile NodeAnswer answer = new NodeAnswer.NotAsked();
         volatile Instant watchedAt = Instant.now();
         Instant progressDueAt = Instant.MIN;
         Instant movesDueAt = Instant.MIN;
+        Instant listsDueAt = Instant.MIN;
         volatile Duration pause = Duration.ofSeconds(1);
+
+        Asked(PollBudget budget) {
+            this.budget = budget;
+        }
     }
 }

@@ -158,10 +158,15 @@ public record Observed(
      * running. Empty if no node answers, or if all run a release that cannot move shards.
      */
     public Optional<TransitionReport> transitions() {
-        return answers()
-                .sorted(Comparator.comparing(answer -> !answer.leads()))
-                .flatMap(answer -> Stream.ofNullable(answer.transitions()))
-                .reduce((newest, next) -> next.epoch() > newest.epoch() ? next : newest);
+        TransitionReport newest = null;
+        for (PodSeen pod : pods) {
+            if (pod.answer() instanceof Answered answer
+                    && answer.transitions() instanceof TransitionReport next
+                    && (newest == null || next.epoch() + (answer.leads() ? 1 : 0) > newest.epoch())) {
+                newest = next;
+            }
+        }
+        return Optional.ofNullable(newest);
     }
 
     public Observed advised(Advice given) {

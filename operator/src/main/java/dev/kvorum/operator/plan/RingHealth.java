@@ -13,6 +13,7 @@ import dev.kvorum.operator.plan.spec.Levels;
 import dev.kvorum.operator.plan.step.Finding;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -75,8 +76,9 @@ public final class RingHealth {
      * replicate with it, or disagrees about which nodes hold the shards. Empty if none of this is the case.
      */
     public Optional<String> notConfirmed() {
+        Set<String> pods = Set.copyOf(running.pods(seen.cluster()));
         String doubts = seen.pods().stream()
-                .filter(pod -> running.pods(seen.cluster()).contains(pod.name()))
+                .filter(pod -> pods.contains(pod.name()))
                 .flatMap(pod -> switch (pod.answer()) {
                     case NodeAnswer.NotAsked _ -> Optional.of(pod.name() + " has not been polled yet").stream();
                     case NodeAnswer.Silent(String why) -> Optional.of(pod.name() + " " + why).stream();
@@ -103,8 +105,8 @@ public final class RingHealth {
     /** Whether some node does not answer the operator. The other nodes may still see it alive. */
     public boolean isSilent() {
         return seen.pods().stream()
-                .anyMatch(pod ->
-                        running.pods(seen.cluster()).contains(pod.name()) && pod.answer() instanceof NodeAnswer.Silent);
+                .anyMatch(pod -> pod.answer() instanceof NodeAnswer.Silent
+                        && running.pods(seen.cluster()).contains(pod.name()));
     }
 
     /** Whether all answering nodes have the same ring. Nodes without a ring are ignored. */
@@ -130,10 +132,10 @@ public final class RingHealth {
         if (report.state() != NodeReport.State.READY) {
             return Optional.of("is not ready");
         }
-        List<String> alive = answered.members().stream()
+        Set<String> alive = answered.members().stream()
                 .filter(MemberReport::isAlive)
                 .map(MemberReport::id)
-                .toList();
+                .collect(Collectors.toSet());
         List<String> missing = seen.ring().stream()
                 .flatMap(ring -> ring.nodes().stream())
                 .map(Node::id)

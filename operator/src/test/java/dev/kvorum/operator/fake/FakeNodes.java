@@ -301,6 +301,10 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         polls = false;
     }
 
+    public void resumePolls() {
+        polls = true;
+    }
+
     private NodeAnswer ask(Door door) {
         try {
             NodeReport report = node(door);

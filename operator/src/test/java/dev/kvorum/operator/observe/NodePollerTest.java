@@ -20,14 +20,17 @@ import dev.kvorum.operator.node.TransitionReport;
 import dev.kvorum.operator.observe.NodeWatch.Pace;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -141,6 +144,22 @@ class NodePollerTest {
         await().until(() -> woken.size() >= 3);
     }
 
+    @Test
+    void largeClusterIsAskedForItsMembersOnlyWithinTheBudgetOrAfterANodeHasChanged() {
+        node.state = State.READY;
+        node.others = 150;
+        Map<String, Door> doors = new TreeMap<>();
+        IntStream.range(0, 150).forEach(pod -> doors.put("pod-" + pod, new Door("10.0.1." + pod, 9600, "token")));
+        poller.watch(DEMO, doors, Pace.SETTLING);
+        await().until(() -> node.asked.get() > 2 * 150 && woken.size() == 150);
+        assertThat(node.askedForMembers).hasValue(150);
+
+        now = now.plusSeconds(1);
+        await().until(() -> node.askedForMembers.get() == 2 * 150);
+        node.state = State.DRAINING;
+        await().until(() -> woken.size() == 2 * 150);
+    }
+
     private NodeAnswer answer(Door door) {
         return Objects.requireNonNull(
                 poller.watch(DEMO, Map.of("demo-zone-a-0", door), Pace.SETTLING).get("demo-zone-a-0"));
@@ -154,6 +173,8 @@ class NodePollerTest {
         private volatile boolean silent;
         private volatile boolean isOld;
         private volatile boolean isMoving;
+        private volatile int others;
+        private final AtomicInteger askedForMembers = new AtomicInteger();
         private final AtomicInteger askedForProgress = new AtomicInteger();
 
         /** Delays the answers from this address until the returned latch is opened. */
@@ -204,9 +225,11 @@ class NodePollerTest {
 
         @Override
         public List<MemberReport> members(Door door) {
+            askedForMembers.incrementAndGet();
             return isMoving
                     ? List.of(new MemberReport("id", "demo-zone-a-0", "alive", true, true, false, "active", null))
-                    : List.of();
+                    : Collections.nCopies(
+                            others, new MemberReport("other", "other", "alive", false, false, false, "active", null));
         }
 
         @Override

@@ -27,7 +27,9 @@ public final class Links {
     /** Whether nothing shows that these two nodes cannot replicate. */
     static boolean work(PodSeen one, PodSeen other) {
         return one.name().equals(other.name())
-                || !(isMissing(one, other) || says(one, other, Links::isGone) || says(other, one, Links::isGone));
+                || !(isMissing(one, other)
+                        || says(one, other, MemberReport::isGone)
+                        || says(other, one, MemberReport::isGone));
     }
 
     /** Whether a link is missing that a restart of a third node would need. See {@link #isApartByRelease}. */
@@ -90,21 +92,18 @@ public final class Links {
 
     /** Nodes of the second release report no links, so a mixture with the first is recognised by this as well. */
     private static boolean differ(PodSeen one, PodSeen other) {
-        return report(one)
-                .anyMatch(own -> report(other).anyMatch(theirs -> own.isFirstRelease() != theirs.isFirstRelease()));
+        return one.answer() instanceof Answered own
+                && other.answer() instanceof Answered theirs
+                && own.report().isFirstRelease() != theirs.report().isFirstRelease();
     }
 
     /** Compares ids, because a pod whose volume was replaced can have the name of a former member. */
     private static boolean says(PodSeen one, PodSeen about, Predicate<MemberReport> what) {
         return one.answer() instanceof Answered own
                 && about.answer() instanceof Answered theirs
-                && own.members().stream()
-                        .anyMatch(member -> what.test(member)
-                                && member.id().equals(theirs.report().id()));
-    }
-
-    private static boolean isGone(MemberReport member) {
-        return member.state().equals("dead") || member.state().equals("left");
+                && theirs.report().id() instanceof String id
+                && own.cutOff().get(id) instanceof MemberReport member
+                && what.test(member);
     }
 
     private static Stream<NodeReport> report(PodSeen pod) {

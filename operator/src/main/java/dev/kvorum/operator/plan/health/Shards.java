@@ -5,9 +5,7 @@ import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Counts the ready replicas of each shard that can replicate with each other. */
 public final class Shards {
@@ -46,14 +44,19 @@ public final class Shards {
         return pod.answer().heard().filter(NodeReport::full).isPresent();
     }
 
-    private long mostReached(RingReport.Row row) {
-        List<PodSeen> pods = row.replicas().stream()
-                .flatMap(id -> Stream.ofNullable(ready.get(id)))
-                .toList();
-        return pods.stream()
-                .mapToLong(home ->
-                        pods.stream().filter(other -> Links.work(home, other)).count())
-                .max()
-                .orElse(0);
+    private int mostReached(RingReport.Row row) {
+        int most = 0;
+        for (String id : row.replicas()) {
+            most = Math.max(most, ready.get(id) instanceof PodSeen home ? reached(home, row) : 0);
+        }
+        return most;
+    }
+
+    private int reached(PodSeen home, RingReport.Row row) {
+        int reached = 0;
+        for (String id : row.replicas()) {
+            reached += ready.get(id) instanceof PodSeen other && Links.work(home, other) ? 1 : 0;
+        }
+        return reached;
     }
 }
