@@ -82,6 +82,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private final ReportPace rebuiltPace = new ReportPace();
     private final ReportPace sharePace = new ReportPace();
     private final ReportTurns turns = new ReportTurns();
+    private final GatheredReports gathered = new GatheredReports();
     private final Map<Long, CommandId> proposals = new LinkedHashMap<>();
 
     private @Nullable NodeId leader;
@@ -171,7 +172,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
             case Received(NodeId from, AuthorityMessage message) -> onMessage(from, message);
             case LeaderChanged(NodeId next, long ignored) -> onLeader(next);
             case Committed(List<Agreed> entries) -> onCommitted(entries);
-            case ProposalRefused(long opId) -> proposals.remove(opId);
+            case ProposalRefused(long opId) -> gathered.onEnded(proposals.remove(opId));
             case ConfigurationChanged changed -> configuration = changed;
             case Install(Snapshot snapshot) -> onInstall(snapshot);
             case Stored(long opId) -> onStored(opId);
@@ -192,6 +193,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         submissions.due().forEach(this::dispatch);
         proofs.expired(nowMs).forEach(this::propose);
         register();
+        proposeGathered();
         if (turns.takeTurn(nowMs, keeper.durable().state(), self)) {
             report(true);
         }
@@ -260,8 +262,15 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
         each.sent = true;
         each.nextTryMs = nowMs + config.retryMs();
         Submission asked = PlaceProofs.withoutProof(each.submission);
-        if (!proofs.asks(nowMs, state(), asked, out)) {
+        if (!gathered.hold(asked, state()) && !proofs.asks(nowMs, state(), asked, out)) {
             propose(asked);
+        }
+    }
+
+    private void proposeGathered() {
+        Submission reports = gathered.due(nowMs, appliedIndex(), state(), random);
+        if (reports != null) {
+            propose(reports);
         }
     }
 
@@ -331,6 +340,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private void onLeader(@Nullable NodeId next) {
         leader = next;
         proposals.clear();
+        gathered.clear();
         proofs.clear();
         if (isLeader()) {
             duties.begin();
@@ -370,6 +380,7 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     }
 
     private void answered(CommandId id, long index, CommandResult answer) {
+        gathered.onEnded(id).forEach(report -> answered(report, index, answer));
         Purpose own = submissions.answer(id, index, answer);
         if (own == Purpose.REGISTRATION) {
             registration.onAnswer(nowMs, answer, out);

@@ -70,10 +70,12 @@ public enum Feature {
     /** Redis buckets, which have 16 databases. */
     DATABASES(15),
     /** Buckets whose transactions span slots, and backups that close all shards for them. */
-    CROSS_SLOT(16);
+    CROSS_SLOT(16),
+    /** One entry of the authority's log may carry the reports of many nodes. */
+    GATHERED_REPORTS(17);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 16;
+    public static final int KNOWN_LEVEL = 17;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;

@@ -12,7 +12,7 @@ import dev.kvorum.sim.authority.Agreed;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Checks each change of the cluster's state while shards move or split. A shard that is split off inherits its parent's
@@ -26,14 +26,19 @@ final class MoveLaws {
     static void check(Agreed agreed, List<Node> nodes) {
         AuthorityState before = agreed.before();
         AuthorityState after = agreed.after();
-        NodeId reporter = agreed.entry().command() instanceof Command.BarrierPassed passed ? passed.node() : null;
+        Command command = agreed.entry().command();
+        List<NodeId> reporters = (command instanceof Command.Reports gathered ? gathered.reports() : List.of(command))
+                .stream()
+                        .flatMap(one ->
+                                one instanceof Command.BarrierPassed passed ? Stream.of(passed.node()) : Stream.empty())
+                        .toList();
         for (Row row : after.rows()) {
             Row former =
                     before.shards().get(row.shard() % before.shards().size()).row();
             if (row.shard() >= before.shards().size() && !row.complete().equals(former.complete())) {
                 throw new Violation("ring: " + row + " was split off " + former + " and has other complete replicas");
             }
-            requireKept(before.shards().get(former.shard()), after.shards().get(row.shard()), reporter);
+            requireKept(before.shards().get(former.shard()), after.shards().get(row.shard()), reporters);
             Move move = row.move();
             if (move != null && move.stage() == Move.Stage.CLEANING && former.hasTwoSets()) {
                 requireSwitched(
@@ -47,13 +52,13 @@ final class MoveLaws {
     }
 
     /** A new epoch must not excuse a replica from the barrier of a loss, a recovery or a split. */
-    private static void requireKept(ShardState former, ShardState shard, @Nullable NodeId reporter) {
+    private static void requireKept(ShardState former, ShardState shard, List<NodeId> reporters) {
         boolean isKept = former.isOfMove()
                 || former.epoch() == shard.epoch()
                 || former.awaited().stream()
                         .filter(shard.row()::isComplete)
-                        .allMatch(
-                                node -> node.equals(reporter) || shard.awaited().contains(node));
+                        .allMatch(node ->
+                                reporters.contains(node) || shard.awaited().contains(node));
         Violation.unless(isKept, "ring: %s has dropped the barrier of %s", shard, former);
     }
 

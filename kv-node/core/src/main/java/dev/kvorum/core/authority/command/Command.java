@@ -31,9 +31,8 @@ public sealed interface Command {
             case Found ignored -> false;
             case Register ignored -> false;
             case NewVolume ignored -> false;
-            case BarrierPassed ignored -> false;
-            case Rebuilt ignored -> false;
-            case PaceMoves ignored -> false;
+            case Report ignored -> false;
+            case Reports ignored -> false;
             case ChooseVoters ignored -> false;
             case NoteSilent ignored -> false;
             case Recover ignored -> false;
@@ -72,6 +71,18 @@ public sealed interface Command {
         return this instanceof MoveHome ? Feature.LEADERS : null;
     }
 
+    /** What a node tells the authority about its progress. It repeats a report until the state shows it. */
+    sealed interface Report extends Command {
+        NodeId node();
+    }
+
+    /** Several reports in one entry. One that would be refused alone is left out. Needs feature level 17. */
+    record Reports(List<Report> reports) implements Command {
+        public Reports {
+            reports = List.copyOf(reports);
+        }
+    }
+
     /** Founds a cluster from its bootstrap document. If the same document was applied before, nothing changes. */
     record Found(Bootstrap document) implements Command {}
 
@@ -90,7 +101,7 @@ public sealed interface Command {
      * A replica reports that it has stored the new entries of these shards, and has settled. The next step of a shard's
      * move or rebuild waits for this report from its replicas.
      */
-    record BarrierPassed(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
+    record BarrierPassed(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Report {
         public BarrierPassed {
             shards = List.copyOf(shards);
         }
@@ -100,7 +111,7 @@ public sealed interface Command {
      * A node reports that it has copied all data of shards that it lacked, or deleted the data of shards that have
      * moved away from it. Builds below feature level 2 do not know this command.
      */
-    record Rebuilt(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Command {
+    record Rebuilt(NodeId node, VolumeId volume, List<ShardEpoch> shards) implements Report {
         public Rebuilt {
             shards = List.copyOf(shards);
         }
@@ -130,7 +141,7 @@ public sealed interface Command {
     record ChangeRing(String id, String supersedes, long askedAtMs, RingTarget target) implements Command {}
 
     /** A node says how fast the ring change with this id may go beside its clients. Needs feature level 12. */
-    record PaceMoves(String change, MovePace pace, NodeId node) implements Command {}
+    record PaceMoves(String change, MovePace pace, NodeId node) implements Report {}
 
     /**
      * The leader names all nodes that it does not hear, so that their moves give way to others. A wrong or outdated

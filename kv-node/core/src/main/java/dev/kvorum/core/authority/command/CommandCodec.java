@@ -60,6 +60,7 @@ final class CommandCodec {
     private static final int DELETE_BUCKET = 22;
     private static final int PACE_MOVES = 23;
     private static final int NOTE_SILENT = 24;
+    private static final int REPORTS = 25;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -76,6 +77,7 @@ final class CommandCodec {
             case NewVolume anew -> write(anew, out);
             case BarrierPassed passed -> writePassed(passed, out);
             case Rebuilt copied -> writeRebuilt(copied, out);
+            case Command.Reports gathered -> write(gathered, out);
             case DeclareLost lost -> write(lost, out);
             case AcceptLoss loss -> write(loss, out);
             case Retire(NodeId node, VolumeId volume) -> write(node, volume, out.putByte(RETIRE));
@@ -97,6 +99,11 @@ final class CommandCodec {
             case PutUser put -> write(put, out);
             case DeleteUser(String name) -> out.putByte(DELETE_USER).putText(name);
         }
+    }
+
+    private static void write(Command.Reports gathered, WireWriter out) {
+        out.putByte(REPORTS).putVar(gathered.reports().size());
+        gathered.reports().forEach(report -> write(report, out));
     }
 
     private static void write(RaiseFeatureLevel raise, WireWriter out) {
@@ -152,8 +159,8 @@ final class CommandCodec {
             case FOUND -> new Found(Bootstrap.read(in));
             case REGISTER -> new Register(Start.read(in));
             case NEW_VOLUME -> new NewVolume(Start.read(in), readProof(in));
-            case BARRIER_PASSED -> new BarrierPassed(NodeId.read(in), VolumeId.read(in), readShards(in));
-            case REBUILT -> new Rebuilt(NodeId.read(in), VolumeId.read(in), readShards(in));
+            case BARRIER_PASSED, REBUILT, PACE_MOVES -> readReport(kind, in);
+            case REPORTS -> new Command.Reports(Texts.list(in, NodeId.BYTES, each -> readReport(each.getByte(), each)));
             case DECLARE_LOST -> new DeclareLost(NodeId.read(in), VolumeId.read(in), in.getEnum(Cause.values()));
             case ACCEPT_LOSS -> new AcceptLoss(Texts.smallNumber(in), in.getVar());
             case RETIRE -> new Retire(NodeId.read(in), VolumeId.read(in));
@@ -173,11 +180,19 @@ final class CommandCodec {
             case NOTE_SILENT -> new Command.NoteSilent(readNodes(in));
             case SPLIT_SHARDS -> new SplitShards(Texts.smallNumber(in));
             case MOVE_HOME -> new MoveHome(Texts.smallNumber(in), in.getVar(), NodeId.read(in));
-            case PACE_MOVES -> new Command.PaceMoves(in.getText(), in.getEnum(MovePace.values()), NodeId.read(in));
             case PUT_USER -> new PutUser(User.read(in), in.getLong(), overlap(in.getLong()));
             case DELETE_USER -> new DeleteUser(in.getText());
             case RECOVER -> new Recover(in.getVar(), readNodes(in));
             default -> throw new MalformedException("unknown command kind " + kind);
+        };
+    }
+
+    private static Command.Report readReport(int kind, WireReader in) {
+        return switch (kind) {
+            case BARRIER_PASSED -> new BarrierPassed(NodeId.read(in), VolumeId.read(in), readShards(in));
+            case REBUILT -> new Rebuilt(NodeId.read(in), VolumeId.read(in), readShards(in));
+            case PACE_MOVES -> new Command.PaceMoves(in.getText(), in.getEnum(MovePace.values()), NodeId.read(in));
+            default -> throw new MalformedException("unknown report kind " + kind);
         };
     }
 

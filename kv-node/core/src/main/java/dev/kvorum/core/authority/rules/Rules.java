@@ -161,6 +161,7 @@ public final class Rules {
             case NewVolume(Start start, Proof proof) -> registrations.newVolume(draft, start, proof);
             case BarrierPassed passed -> shards.passed(draft, passed);
             case Rebuilt rebuilt -> shards.rebuilt(draft, rebuilt);
+            case Command.Reports gathered -> takeAll(draft, gathered);
             case DeclareLost lost -> lose(draft, lost);
             case AcceptLoss(int shard, long epoch) -> shards.accept(draft, shard, epoch);
             case Retire(NodeId node, VolumeId volume) -> shards.retire(draft, node, volume);
@@ -181,6 +182,12 @@ public final class Rules {
             case ChooseVoters(List<NodeId> from, List<NodeId> voters) -> choose(draft, from, voters);
             case Recover(long generation, List<NodeId> voters) -> recover(draft, generation, voters);
         };
+    }
+
+    /** A refused report has left the draft as it was. */
+    private CommandResult takeAll(StateDraft draft, Command.Reports gathered) {
+        gathered.reports().forEach(report -> carryOut(draft, report));
+        return draft.done();
     }
 
     private CommandResult lose(StateDraft draft, DeclareLost lost) {

@@ -55,7 +55,7 @@ final class Shards {
                 onReported(draft, shard, reported.epoch(), node.id());
             }
         }
-        if (draft.shards.stream().noneMatch(shard -> shard.isLackedBy(node.id()))) {
+        if (node.state() != NodeState.ACTIVE && draft.shards.stream().noneMatch(shard -> shard.isLackedBy(node.id()))) {
             draft.put(node.with(NodeState.ACTIVE));
         }
         return draft.done();
@@ -122,6 +122,8 @@ final class Shards {
                         "shard " + reported.shard() + " has no entry of epoch " + reported.epoch()
                                 + "; report what was applied");
             }
+        }
+        for (ShardEpoch reported : passed.shards()) {
             pass(draft, draft.shards.get(reported.shard()), reported.epoch(), passed.node());
         }
         return draft.done();

@@ -10,7 +10,9 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -97,8 +99,8 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
 
     /** How many nodes must still send replicas, or receive some if those are fewer. */
     public int parallelNodes(List<Row> rows) {
-        TreeSet<NodeId> sources = new TreeSet<>();
-        TreeSet<NodeId> targets = new TreeSet<>();
+        Set<NodeId> sources = new HashSet<>();
+        Set<NodeId> targets = new HashSet<>();
         for (int shard = 0; shard < table.size(); shard++) {
             List<NodeId> present = rows.get(shard).readSet();
             addMissingIn(present, table.get(shard), targets);
