@@ -204,12 +204,13 @@ public final class Leaders implements Leading {
         if (!here.hasRing() || !here.table().hasLeaderBucket()) {
             return;
         }
-        for (int shard = here.lane.number(); shard < here.ring().shards(); shard += here.lane.lanes()) {
-            Claim tenure = here.homes.tenure(shard);
-            Leader leader = byShard.get(shard);
-            if (leader != null && leader.tenure != tenure) {
+        for (Leader leader : List.copyOf(byShard.values())) {
+            if (leader.tenure != here.homes.tenure(leader.shard) && byShard.get(leader.shard) == leader) {
                 end(leader);
             }
+        }
+        for (int shard : here.table().held()) {
+            Claim tenure = here.homes.tenure(shard);
             if (tenure != null && !tenure.isAlone && !leads(shard) && !here.hasStopped(shard)) {
                 stand(here.table().row(shard), tenure);
             }

@@ -115,7 +115,8 @@ public final class Removal {
         List<Obstacle> found = new ArrayList<>();
         long oldestMs = here.wallMs();
         int next = -1;
-        for (int shard = lane.number(); shard < here.ring().shards(); shard += lane.lanes()) {
+        List.copyOf(plans.keySet()).stream().filter(shard -> !leads(shard)).forEach(this::giveUp);
+        for (int shard : here.table().held()) {
             if (leads(shard)) {
                 SweepPlan plan = plan(shard);
                 oldestMs = Math.min(oldestMs, plan.oldestDeathMs());
@@ -123,8 +124,6 @@ public final class Removal {
                         && (next < 0 || plan.begunMs() < plan(next).begunMs())) {
                     next = shard;
                 }
-            } else {
-                giveUp(shard);
             }
         }
         obstacles = found;

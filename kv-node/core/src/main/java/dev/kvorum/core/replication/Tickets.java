@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ final class Tickets {
     private final LongMap<ClientOperation> operations;
     private final Leading leading;
     private final List<Issued> byShard = new ArrayList<>();
+    private final BitSet unreleased = new BitSet();
 
     Tickets(LaneState here, LongMap<ClientOperation> operations, Leading leading) {
         this.here = here;
@@ -63,6 +65,7 @@ final class Tickets {
             issued.term = promised;
         }
         issued.numbers.add(write.id);
+        unreleased.set(shard);
         return new Ticket(write.id, issued.term, here.remainingMs(write.deadlineMs), release(shard, issued));
     }
 
@@ -80,6 +83,7 @@ final class Tickets {
             Issued half = new Issued();
             if (former > 0) {
                 half.numbers.addAll(byShard.get(added % former).numbers);
+                unreleased.set(added, !half.numbers.isEmpty());
             }
             byShard.add(half);
         }
@@ -100,8 +104,10 @@ final class Tickets {
         if (byShard.isEmpty()) {
             return;
         }
-        for (int shard = here.lane.number(); shard < here.ring().shards(); shard += here.lane.lanes()) {
+        issued(0); // follows a split
+        for (int shard = unreleased.nextSetBit(0); shard >= 0; shard = unreleased.nextSetBit(shard + 1)) {
             Issued issued = issued(shard);
+            unreleased.set(shard, !issued.numbers.isEmpty());
             if (!issued.numbers.isEmpty() && here.nowMs() - issued.releasedMs >= RELEASE_AFTER_MS) {
                 long former = issued.releasedBelow;
                 Release release = release(shard, issued);

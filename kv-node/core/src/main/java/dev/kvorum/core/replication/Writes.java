@@ -449,10 +449,8 @@ final class Writes {
 
     /** Sends the write again to replicas that have become reachable, because earlier messages to them may be lost. */
     void onViewChanged(WriteOperation write, LiveView former) {
-        for (NodeId node : here.view().live()) {
-            if (!former.isLive(node)
-                    && write.isSent()
-                    && here.entry(write.shard).isReplica(node)) {
+        for (NodeId node : here.entry(write.shard).replicas().stream().sorted().toList()) {
+            if (!former.isLive(node) && write.isSent() && here.view().isLive(node)) {
                 send(write, node);
             }
         }

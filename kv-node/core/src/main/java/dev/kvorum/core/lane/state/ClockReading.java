@@ -9,7 +9,7 @@ final class ClockReading {
     /** Clocks that differ by more than this disagree, and a clock that changes by more than this has jumped. */
     static final int NEAR_MS = 60_000;
 
-    /** A peer reports ten times a second. One that was silent for this long may have set its clock meanwhile. */
+    /** A peer reports at least once a second. One that was silent for this long may have set its clock meanwhile. */
     private static final int FRESH_MS = 2_000;
 
     /** How long a clock must run without a jump before it may move the cluster's clock far. */

@@ -1,8 +1,9 @@
 package dev.kvorum.core.lane.state;
 
 import dev.kvorum.core.ring.NodeId;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -42,8 +43,12 @@ public final class Clocks {
         }
     }
 
-    private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+    private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
     private @Nullable ClockReading own;
+
+    /** The clock that the cluster's time follows, while all agree and that time is steady; otherwise null. */
+    private @Nullable ClockReading followed;
+
     private int ringNodes = Integer.MAX_VALUE;
     private Predicate<NodeId> isInRing = node -> true;
     private boolean isSure;
@@ -94,13 +99,14 @@ public final class Clocks {
             long formerMs = offsetMs;
             offsetMs = formerMs - 1;
         }
-        update(nowMs);
+        onReport(own, nowMs);
     }
 
     /** Takes a peer's wall clock. The time in transit is ignored, so the clock is slightly underestimated. */
     void onProbe(NodeId from, long nowMs, long wallMs) {
-        peer(from, nowMs, wallMs).shown.read(nowMs, wallMs);
-        update(nowMs);
+        Peer peer = peer(from, nowMs, wallMs);
+        peer.shown.read(nowMs, wallMs);
+        onReport(peer.shown, nowMs);
     }
 
     /** Takes what {@link #answerMs} returned on a peer. */
@@ -114,13 +120,22 @@ public final class Clocks {
         if (usedMs != UNSURE && peer.shown.isNear(usedMs - nowMs)) {
             peer.shown.read(nowMs, usedMs);
         }
-        update(nowMs);
+        onReport(peer.shown, nowMs);
+    }
+
+    /** An update looks at all peers, and all of them keep reporting. So reports that cannot matter skip it. */
+    private void onReport(ClockReading clock, long nowMs) {
+        boolean isBehind = clock.isNear(offsetMs) && clock.offsetMs() <= offsetMs;
+        if (followed == null || followed.offsetMs() != offsetMs || !isBehind) {
+            update(nowMs);
+        }
     }
 
     /** Later processes never hear a retired node. If its clock led, they would refuse the sweeps of those that did. */
     private void forgetRetired(long nowMs) {
         if (nowMs >= nextForgetMs) {
             nextForgetMs = nowMs + FORGET_EVERY_MS;
+            followed = null;
             peers.entrySet().removeIf(peer -> !peer.getValue().shown.isFresh(nowMs) && !isInRing.test(peer.getKey()));
         }
     }
@@ -168,10 +183,15 @@ public final class Clocks {
         if (own == null) {
             return;
         }
+        followed = null;
         if (!isSure) {
             findFirstTime(nowMs);
+        } else if (allAgree()) {
+            long formerMs = offsetMs;
+            ClockReading furthest = follow(offsetMs);
+            followed = offsetMs == formerMs ? furthest : null;
         } else {
-            follow(allAgree() ? offsetMs : agreedMs(nowMs));
+            follow(agreedMs(nowMs));
         }
     }
 
@@ -184,16 +204,19 @@ public final class Clocks {
         return own().isNear(offsetMs);
     }
 
-    /** Goes by the clock that is furthest ahead among those near {@code agreedMs}. */
-    private void follow(long agreedMs) {
+    /** Goes by the clock that is furthest ahead among those near {@code agreedMs}, and returns it. */
+    private ClockReading follow(long agreedMs) {
+        ClockReading furthest = own();
         long goesOnMs = ClockReading.areNear(offsetMs, agreedMs) ? offsetMs : agreedMs;
         long aheadMs = own().isNear(agreedMs) ? own().offsetMs() : goesOnMs;
         for (Peer peer : peers.values()) {
-            if (peer.shown.isNear(agreedMs)) {
-                aheadMs = Math.max(aheadMs, peer.shown.offsetMs());
+            if (peer.shown.isNear(agreedMs) && peer.shown.offsetMs() > aheadMs) {
+                furthest = peer.shown;
+                aheadMs = furthest.offsetMs();
             }
         }
         offsetMs = aheadMs;
+        return furthest;
     }
 
     /**

@@ -29,6 +29,7 @@ import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -357,13 +358,15 @@ public final class LaneState implements ShardOutlook, Host {
         findHomes();
     }
 
-    public void becomeView(LiveView next) {
+    public void changeView(List<LiveView.Sight> changes) {
         LiveView former = view;
-        view = next;
-        slowStart.onPeersChanged(former.paces(), next.paces());
+        view = former.with(changes);
+        slowStart.onPeersChanged(former.paces(), view.paces());
         findPace();
-        findHomes();
-        for (int shard = lane.number(); hasRing() && shard < ring().shards(); shard += lane.lanes()) {
+        BitSet shards = new BitSet();
+        changes.forEach(sight -> table().shardsOf(sight.node()).forEach(shards::set));
+        for (int shard = shards.nextSetBit(0); shard >= 0; shard = shards.nextSetBit(shard + 1)) {
+            findHome(shard);
             if (homes.isSelf(shard) && hasReturned(entry(shard), former)) {
                 homes.takeOverAgain(shard);
                 trace(Event.TOOK_OVER, shard);
@@ -457,9 +460,13 @@ public final class LaneState implements ShardOutlook, Host {
             return;
         }
         for (int shard = lane.number(); shard < table.ring().shards(); shard += lane.lanes()) {
-            Row row = table.row(shard);
-            homes.become(shard, firstOf(shard, row.voters()), nowMs());
+            findHome(shard);
         }
+    }
+
+    private void findHome(int shard) {
+        Row row = table().row(shard);
+        homes.become(shard, firstOf(shard, row.voters()), nowMs());
     }
 
     private @Nullable NodeId firstOf(int shard, List<NodeId> replicas) {

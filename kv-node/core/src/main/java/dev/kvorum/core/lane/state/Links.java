@@ -1,16 +1,22 @@
 package dev.kvorum.core.lane.state;
 
 import dev.kvorum.core.lane.Pace;
+import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.Probe;
 import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.RingNode;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 
 /**
  * Keeps track of which other nodes are live. Such a node is alive according to membership, has an open connection,
@@ -18,6 +24,10 @@ import java.util.function.Predicate;
  *
  * <p>Membership takes seconds to suspect a node. This class notices a closed connection at once, and an unanswered
  * probe after {@link #SILENT_MS}. The only consequence is that requests go to other nodes.
+ *
+ * <p>A lane probes its neighbours, with which it shares a shard, in every round. In a large cluster most nodes are no
+ * neighbours, so the lanes take turns to probe those. If one does not answer, the lane tells the others, which then
+ * probe it too, and so find it silent as soon as a neighbour would.
  */
 public final class Links {
 
@@ -44,6 +54,10 @@ public final class Links {
     private static final class Peer {
         boolean open;
         boolean silent;
+
+        /** Whether somebody has asked {@link #isBehind} since the last probe. */
+        boolean isWatched;
+
         Standing standing = Standing.STARTING;
         Pace pace = Pace.WARMING_UP;
         long waitingSinceMs = -1;
@@ -56,28 +70,37 @@ public final class Links {
 
     private final LaneState here;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
-    private TreeSet<NodeId> alive = new TreeSet<>();
+
+    /** The same peers, for the look-up with each message. */
+    private final Map<NodeId, Peer> byId = new HashMap<>();
+
+    private final TreeSet<NodeId> changed = new TreeSet<>();
+    private Set<NodeId> alive = new HashSet<>();
     private long lastProbeMs = Long.MIN_VALUE / 2;
     private long lastTickMs = Long.MIN_VALUE / 2;
+    private long nextTurnMs = Long.MIN_VALUE;
+    private boolean hadTurn;
+    private long nextSilenceMs = Long.MIN_VALUE;
     private int ticksSinceProbe = PROBE_EVERY_TICKS;
     private Pace toldPace = Pace.WARMING_UP;
-    private boolean changed;
 
     Links(LaneState here) {
         this.here = here;
     }
 
     public void onAlive(SortedSet<NodeId> members) {
-        alive = new TreeSet<>(members);
-        changed = true;
+        Set<NodeId> former = alive;
+        alive = new HashSet<>(members);
+        members.stream().filter(node -> !former.remove(node)).forEach(changed::add);
+        changed.addAll(former);
     }
 
     public void onNodesChanged() {
-        changed = true;
+        changed.addAll(peers.keySet());
     }
 
     void onOpened(NodeId node) {
-        changed = true;
+        changed.add(node);
         Peer peer = peer(node);
         peer.open = true;
         peer.silent = false;
@@ -89,7 +112,7 @@ public final class Links {
     }
 
     void onClosed(NodeId node) {
-        changed = true;
+        changed.add(node);
         Peer peer = peer(node);
         peer.open = false;
         peer.standing = Standing.STARTING;
@@ -98,13 +121,15 @@ public final class Links {
     public void onHeard(NodeId node) {
         Peer peer = peer(node);
         peer.waitingSinceMs = -1;
-        changed |= peer.silent;
-        peer.silent = false;
+        if (peer.silent) {
+            peer.silent = false;
+            changed.add(node);
+        }
     }
 
     public void onProbe(NodeId from, Probe probe) {
         here.clocks.onProbe(from, here.nowMs(), probe.wallMs());
-        become(peer(from), probe.standing(), probe.pace());
+        become(from, probe.standing(), probe.pace());
         here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), here.clocks.answerMs(here.nowMs())));
         if (here.isDiskFull()) {
             // A refusal, because older releases could not read another field in the answer. They ignore this one.
@@ -114,8 +139,9 @@ public final class Links {
 
     /** Whether the node lags behind this one's messages, many of which may lie in the buffers of the sockets. */
     public boolean isBehind(NodeId node) {
-        long sinceMs = peer(node).timedSinceMs;
-        return sinceMs >= 0 && here.nowMs() - sinceMs > BEHIND_MS;
+        Peer peer = peer(node);
+        peer.isWatched = true;
+        return peer.timedSinceMs >= 0 && here.nowMs() - peer.timedSinceMs > BEHIND_MS;
     }
 
     public void onProbeAnswer(NodeId from, ProbeAnswer answer) {
@@ -123,11 +149,14 @@ public final class Links {
             peer(from).timedSinceMs = -1;
         }
         here.clocks.onAnswer(from, here.nowMs(), answer.wallMs());
-        become(peer(from), answer.standing(), answer.pace());
+        become(from, answer.standing(), answer.pace());
     }
 
-    private void become(Peer peer, Standing standing, Pace pace) {
-        changed |= peer.standing != standing || peer.pace != pace;
+    private void become(NodeId node, Standing standing, Pace pace) {
+        Peer peer = peer(node);
+        if (peer.standing != standing || peer.pace != pace) {
+            changed.add(node);
+        }
         peer.standing = standing;
         peer.pace = pace;
     }
@@ -142,14 +171,70 @@ public final class Links {
         if (nowMs - lastProbeMs >= gapMs) {
             ticksSinceProbe = 0;
             lastProbeMs = nowMs;
-            probeAll();
+            probeRound(nowMs);
         }
-        for (Peer peer : peers.values()) {
-            if (!peer.silent && peer.waitingSinceMs >= 0 && nowMs - peer.waitingSinceMs >= SILENT_MS) {
-                peer.silent = true;
-                changed = true;
+        if (nowMs >= nextSilenceMs) {
+            findSilent(nowMs);
+        }
+    }
+
+    private void probeRound(long nowMs) {
+        boolean hasTurn = takeTurn(nowMs);
+        List<NodeId> overdue = new ArrayList<>(0);
+        peers.forEach((node, peer) -> {
+            boolean isAwaited = peer.waitingSinceMs >= 0 || peer.silent;
+            if (peer.open && isAwaited && hadTurn && !peer.silent) {
+                overdue.add(node);
+            }
+            if (peer.open && (hasTurn || isAwaited || peer.isWatched || isNeighbour(node))) {
+                probe(node, peer);
+            }
+        });
+        hadTurn = hasTurn;
+        if (!overdue.isEmpty() && here.lane.lanes() > 1) {
+            here.emit(new ReplicationEffect.ToAllLanes(new ReplicationInput.ProbesOverdue(overdue)));
+        }
+    }
+
+    /** The turns follow the node's clock, so that lanes on different event loops stay apart. */
+    private boolean takeTurn(long nowMs) {
+        if (nowMs < nextTurnMs) {
+            return false;
+        }
+        long next = Math.floorDiv(nowMs, PROBE_EVERY_MS) + 1;
+        nextTurnMs = (next + Math.floorMod(here.lane.number() - next, here.lane.lanes())) * PROBE_EVERY_MS;
+        return true;
+    }
+
+    /** Called when a lane of this node has waited a round for these nodes to answer its probes. */
+    public void onOverdue(List<NodeId> nodes) {
+        for (NodeId node : nodes) {
+            Peer peer = peer(node);
+            if (peer.open && peer.waitingSinceMs < 0 && !isNeighbour(node)) {
+                peer.waitingSinceMs = Math.max(0, here.nowMs() - PROBE_EVERY_MS);
+                nextSilenceMs = Math.min(nextSilenceMs, peer.waitingSinceMs + SILENT_MS);
+                probe(node, peer);
             }
         }
+    }
+
+    private boolean isNeighbour(NodeId node) {
+        return !here.hasRing() || here.table().isNeighbour(node);
+    }
+
+    private void findSilent(long nowMs) {
+        nextSilenceMs = nowMs + SILENT_MS;
+        peers.forEach((node, peer) -> {
+            if (peer.silent || peer.waitingSinceMs < 0) {
+                return;
+            }
+            if (nowMs - peer.waitingSinceMs >= SILENT_MS) {
+                peer.silent = true;
+                changed.add(node);
+            } else {
+                nextSilenceMs = Math.min(nextSilenceMs, peer.waitingSinceMs + SILENT_MS);
+            }
+        });
     }
 
     /**
@@ -175,34 +260,26 @@ public final class Links {
         }
     }
 
-    /** Whether the set of reachable nodes, or their state, may have changed since {@link #view} was last called. */
+    /** Whether the set of reachable nodes, or their state, may have changed since {@link #changes} was last called. */
     public boolean hasChanged() {
-        return changed;
+        return !changed.isEmpty();
     }
 
-    public LiveView view() {
-        changed = false;
-        SortedSet<NodeId> live = those(this::isLive);
-        TreeMap<NodeId, Pace> paces = new TreeMap<>();
-        live.forEach(node -> paces.put(node, peer(node).pace));
-        return new LiveView(
-                live,
-                paces,
-                those(node -> isLive(node) && here.votes(peer(node).standing)),
-                those(this::isOpen),
-                those(node -> isOpen(node) && here.votes(peer(node).standing)));
-    }
-
-    private SortedSet<NodeId> those(Predicate<NodeId> chosen) {
-        TreeSet<NodeId> those = new TreeSet<>();
-        if (here.hasRing()) {
-            for (RingNode node : here.ring().nodes()) {
-                if (chosen.test(node.id())) {
-                    those.add(node.id());
-                }
+    /** What differs from the lane's present view. */
+    public List<LiveView.Sight> changes() {
+        List<LiveView.Sight> changes = new ArrayList<>();
+        for (NodeId node : changed) {
+            boolean isInRing = here.hasRing() && here.ring().node(node) != null;
+            var sight = new LiveView.Sight(
+                    node,
+                    isInRing && isOpen(node) ? here.votes(peer(node).standing) : null,
+                    isInRing && isLive(node) ? peer(node).pace : null);
+            if (!here.view().has(sight)) {
+                changes.add(sight);
             }
         }
-        return those;
+        changed.clear();
+        return changes;
     }
 
     /**
@@ -231,6 +308,7 @@ public final class Links {
         if (peer.waitingSinceMs < 0) {
             peer.waitingSinceMs = here.nowMs();
         }
+        peer.isWatched = false;
         long id = here.nextId();
         if (peer.timedSinceMs < 0) {
             peer.timedSinceMs = here.nowMs();
@@ -240,6 +318,12 @@ public final class Links {
     }
 
     private Peer peer(NodeId node) {
-        return peers.computeIfAbsent(node, unknown -> new Peer());
+        Peer known = byId.get(node);
+        if (known == null) {
+            known = new Peer();
+            byId.put(node, known);
+            peers.put(node, known);
+        }
+        return known;
     }
 }

@@ -3,49 +3,72 @@ package dev.kvorum.core.lane.state;
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Collections;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The other nodes that this node currently considers reachable. Used to choose coordinators, never to decide which
- * nodes own a shard.
- *
- * @param live nodes that can take writes and coordinate. Membership does not suspect them, their connection is open,
- *     they answer probes within 500 ms, and they report that they can serve
- * @param paces what each live node last said of its pace, by which homes and the replicas for reads are chosen
- * @param voting live nodes whose answers count towards a read quorum
- * @param open connected nodes that can serve, including those that leave probes unanswered. They are asked when the
- *     live ones do not suffice, because a node that is merely slow usually still answers before the deadline
- * @param openVoting nodes in {@code open} whose answers count towards a read quorum
+ * nodes own a shard. Immutable.
  */
-public record LiveView(
-        SortedSet<NodeId> live,
-        SortedMap<NodeId, Pace> paces,
-        SortedSet<NodeId> voting,
-        SortedSet<NodeId> open,
-        SortedSet<NodeId> openVoting) {
+public final class LiveView {
 
     /** No other node is reachable. */
-    public static final LiveView ALONE =
-            new LiveView(new TreeSet<>(), new TreeMap<>(), new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
+    public static final LiveView ALONE = new LiveView(new HashMap<>(), new HashMap<>());
 
-    public LiveView {
-        live = Collections.unmodifiableSortedSet(new TreeSet<>(live));
-        paces = Collections.unmodifiableSortedMap(new TreeMap<>(paces));
-        voting = Collections.unmodifiableSortedSet(new TreeSet<>(voting));
-        open = Collections.unmodifiableSortedSet(new TreeSet<>(open));
-        openVoting = Collections.unmodifiableSortedSet(new TreeSet<>(openVoting));
+    /**
+     * What is known of one node.
+     *
+     * @param votes null unless the node is open
+     * @param pace null unless the node is live
+     */
+    public record Sight(
+            NodeId node, @Nullable Boolean votes, @Nullable Pace pace) {}
+
+    private final Map<NodeId, Boolean> open;
+    private final Map<NodeId, Pace> live;
+
+    private LiveView(Map<NodeId, Boolean> open, Map<NodeId, Pace> live) {
+        this.open = open;
+        this.live = live;
     }
 
+    boolean has(Sight sight) {
+        return Objects.equals(open.get(sight.node), sight.votes) && live.get(sight.node) == sight.pace;
+    }
+
+    LiveView with(List<Sight> changes) {
+        var next = new LiveView(new HashMap<>(open), new HashMap<>(live));
+        for (Sight sight : changes) {
+            next.open.compute(sight.node, (_, _) -> sight.votes);
+            next.live.compute(sight.node, (_, _) -> sight.pace);
+        }
+        return next;
+    }
+
+    /** The live nodes, in the order of their ids. */
+    public List<NodeId> live() {
+        return live.keySet().stream().sorted().toList();
+    }
+
+    /** What each live node last said of its pace, by which homes and the replicas for reads are chosen. */
+    Map<NodeId, Pace> paces() {
+        return Collections.unmodifiableMap(live);
+    }
+
+    /**
+     * Whether the node can take writes and coordinate. Membership does not suspect it, its connection is open, it
+     * answers probes within 500 ms, and it reports that it can serve.
+     */
     public boolean isLive(NodeId node) {
-        return live.contains(node);
+        return live.containsKey(node);
     }
 
     /** The node's pace. One that is not live counts as warming up. */
     public Pace pace(NodeId node) {
-        return paces.getOrDefault(node, Pace.WARMING_UP);
+        return live.getOrDefault(node, Pace.WARMING_UP);
     }
 
     /**
@@ -54,7 +77,7 @@ public record LiveView(
      * others do not suffice.
      */
     public boolean isOpen(NodeId node) {
-        return open.contains(node);
+        return open.containsKey(node);
     }
 
     /**
@@ -62,10 +85,11 @@ public record LiveView(
      * down. Unlike {@link #isVoting}, this includes a node that is late in answering health probes.
      */
     public boolean isOpenVoting(NodeId node) {
-        return openVoting.contains(node);
+        return open.getOrDefault(node, false);
     }
 
+    /** Whether the node is live, and its answers count towards a read quorum. */
     public boolean isVoting(NodeId node) {
-        return voting.contains(node);
+        return isLive(node) && isOpenVoting(node);
     }
 }

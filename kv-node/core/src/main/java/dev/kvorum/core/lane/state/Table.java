@@ -15,11 +15,13 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The ring, the rows and the bucket settings, indexed for look-ups by shard and key. Tells, for example, whether this
@@ -37,11 +39,15 @@ public final class Table {
     private final boolean[] own;
     private final BitSet read = new BitSet();
     private final BitSet deleted = new BitSet();
+    private final List<Integer> held = new ArrayList<>();
     private final List<Integer> lacking = new ArrayList<>(0);
+    private final Set<NodeId> neighbours = new HashSet<>();
     private final int weakestWrite;
     private final boolean hasLeaderBucket;
     private final EnumSet<Feature> features;
     private final Map<Place, List<NodeId>> fallbacks = new HashMap<>();
+    private final Map<NodeId, List<Integer>> shardsByNode = new HashMap<>();
+    private @Nullable Boolean hasMoves;
 
     private record Place(int shard, NodeId replica) {}
 
@@ -57,9 +63,13 @@ public final class Table {
         for (int shard = lane.number(); shard < own.length; shard += lane.lanes()) {
             Row row = row(shard);
             own[shard] = row.isComplete(self);
-            read.set(shard, row.voters().contains(self));
-            if (!own[shard] && row.entry().isReplica(self)) {
-                lacking.add(shard);
+            if (row.entry().isReplica(self)) {
+                read.set(shard, row.voters().contains(self));
+                held.add(shard);
+                neighbours.addAll(row.replicas());
+                if (!own[shard]) {
+                    lacking.add(shard);
+                }
             }
         }
         this.weakestWrite = weakest(buckets, ring.factor());
@@ -85,9 +95,31 @@ public final class Table {
         return rows.get(shard);
     }
 
+    /** The lane's shards of which that node is a replica. */
+    List<Integer> shardsOf(NodeId node) {
+        if (shardsByNode.isEmpty()) {
+            for (int shard = lane.number(); shard < rows.size(); shard += lane.lanes()) {
+                for (NodeId replica : row(shard).replicas()) {
+                    shardsByNode
+                            .computeIfAbsent(replica, _ -> new ArrayList<>())
+                            .add(shard);
+                }
+            }
+        }
+        return shardsByNode.getOrDefault(node, List.of());
+    }
+
+    /** Whether this node and that one are replicas of one of the lane's shards. */
+    boolean isNeighbour(NodeId node) {
+        return neighbours.contains(node);
+    }
+
     /** Whether a replica of any shard is being moved. */
     public boolean hasMoves() {
-        return rows.stream().anyMatch(row -> row.move() != null);
+        if (hasMoves == null) {
+            hasMoves = rows.stream().anyMatch(row -> row.move() != null);
+        }
+        return hasMoves;
     }
 
     /** Whether every node of the cluster understands the messages of this feature, so that it may be used. */
@@ -150,6 +182,11 @@ public final class Table {
 
     boolean isRead(int shard) {
         return read.get(shard);
+    }
+
+    /** The lane's shards of which this node is a replica, in order. In a large cluster they are a small part. */
+    public List<Integer> held() {
+        return held;
     }
 
     /** The lane's shards that are assigned to this node, but whose data it has yet to copy from other replicas. */

@@ -391,6 +391,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     private void onPeersChanged(ReplicationInput.OfPeers change) {
         switch (change) {
             case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
+            case ReplicationInput.ProbesOverdue(List<NodeId> nodes) -> links.onOverdue(nodes);
             case LinkOpened(NodeId node) -> claims.onLinkOpened(node);
             case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
         }
@@ -442,11 +443,11 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
             return;
         }
         LiveView former = here.view();
-        LiveView view = links.view();
-        if (view.equals(former)) {
+        List<LiveView.Sight> changes = links.changes();
+        if (changes.isEmpty()) {
             return;
         }
-        here.becomeView(view);
+        here.changeView(changes);
         links.tellPace();
         claims.onChanged();
         coordinator.onViewChanged(former);

@@ -86,10 +86,11 @@ public final class SlowStart {
      * their home twice.
      */
     public void onPeersChanged(Map<NodeId, Pace> former, Map<NodeId, Pace> peers) {
+        if (!isRunning()) {
+            return;
+        }
         former.forEach((peer, pace) -> {
-            if (isRunning()
-                    && pace.isSteady()
-                    && !peers.getOrDefault(peer, Pace.WARMING_UP).isSteady()) {
+            if (pace.isSteady() && !peers.getOrDefault(peer, Pace.WARMING_UP).isSteady()) {
                 state = State.OVER;
             }
         });
