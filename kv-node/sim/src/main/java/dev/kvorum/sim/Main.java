@@ -2,6 +2,8 @@ package dev.kvorum.sim;
 
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.sim.engine.Trail;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.large.LargeCluster;
 import dev.kvorum.sim.move.MoveSearch;
 import dev.kvorum.sim.search.Bounds;
 import dev.kvorum.sim.search.Search;
@@ -38,7 +40,24 @@ public final class Main {
             case BUGS -> new BugBench(options, out).run();
             case RENEW -> new BugBench(options, out).renew(KeptSeeds.ofCheckout());
             case EXHAUSTIVE -> options.scenario() == Scenario.RING ? searchMove(out) : search(out);
+            case LARGE -> resize(options, out);
         };
+    }
+
+    private static int resize(Options options, PrintStream out) {
+        try {
+            new LargeCluster(
+                            options.nodes(),
+                            options.shards(),
+                            options.firstSeed(),
+                            new Stopwatch()::elapsedNs,
+                            out::println)
+                    .run();
+            return 0;
+        } catch (Violation broken) {
+            out.println(broken.getMessage());
+            return 1;
+        }
     }
 
     static int runSeeds(Options options, Workers workers, PrintStream out) {

@@ -1,5 +1,7 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.ring.Slots;
 import dev.kvorum.sim.swarm.Scenario;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -14,8 +16,18 @@ import picocli.CommandLine.ParameterException;
  * @param seconds no further seed is queued after this time; 0 for no limit
  * @param bug name of the only bug to plant, or of a group such as {@code ring}; empty for all of them
  * @param catches how often each bug has to be found; the median number of seeds is reported
+ * @param nodes the first size of a large cluster
  */
-record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int seconds, String bug, int catches) {
+record Options(
+        Mode mode,
+        Scenario scenario,
+        long firstSeed,
+        long seeds,
+        int seconds,
+        String bug,
+        int catches,
+        int nodes,
+        int shards) {
 
     enum Mode {
         /** Run seeds and report failures. */
@@ -30,7 +42,9 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
          * Model-check a Raft group of three voters, with a limited number of terms, crashes and proposals. With the
          * scenario {@code ring}, model-check the move of a shard's replica to another node instead.
          */
-        EXHAUSTIVE
+        EXHAUSTIVE,
+        /** Resize one large cluster, and report the costs for its nodes. */
+        LARGE
     }
 
     static final String USAGE = String.join(
@@ -40,6 +54,7 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
             "       sim --bugs | --bug NAME [--catches N] [--seeds COUNT] [--first-seed N] [--seconds S]",
             "       sim --renew [--bug NAME] [--seeds COUNT]",
             "       sim --exhaustive [--scenario ring]",
+            "       sim --nodes COUNT [--shards COUNT] [--first-seed N]",
             "Scenarios (default swarm): "
                     + Arrays.stream(Scenario.values()).map(Scenario::word).collect(Collectors.joining(", ")));
 
@@ -65,7 +80,16 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
         }
         Mode mode = given.renews ? Mode.RENEW : given.mode;
         long seeds = given.seeds > 0 ? given.seeds : mode == Mode.BUGS || given.renews ? BUG_SEEDS : SEEDS;
-        return new Options(mode, given.scenario, given.firstSeed, seeds, given.seconds, given.bug, given.catches);
+        return new Options(
+                mode,
+                given.scenario,
+                given.firstSeed,
+                seeds,
+                given.seconds,
+                given.bug,
+                given.catches,
+                given.nodes,
+                given.shards);
     }
 
     /** What picocli fills in, in the order of the arguments. */
@@ -78,6 +102,8 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
         private int seconds;
         private String bug = "";
         private int catches = 1;
+        private int nodes;
+        private int shards = 4_096;
 
         @Option(names = "--renew")
         boolean renews;
@@ -123,6 +149,23 @@ record Options(Mode mode, Scenario scenario, long firstSeed, long seeds, int sec
         @Option(names = "--exhaustive")
         void exhaust(boolean isAsked) {
             mode = isAsked ? Mode.EXHAUSTIVE : mode;
+        }
+
+        @Option(names = "--nodes")
+        void setNodes(String value) {
+            mode = Mode.LARGE;
+            nodes = Math.clamp(number("--nodes", value, 3), 0, Integer.MAX_VALUE);
+            if (nodes > AuthorityState.MAX_NODES / 2) {
+                throw new IllegalArgumentException("--nodes is at most " + AuthorityState.MAX_NODES / 2);
+            }
+        }
+
+        @Option(names = "--shards")
+        void setShards(String value) {
+            shards = Math.clamp(number("--shards", value, 1), 0, Integer.MAX_VALUE);
+            if (Integer.bitCount(shards) != 1 || shards > Slots.COUNT) {
+                throw new IllegalArgumentException("--shards is a power of two up to " + Slots.COUNT);
+            }
         }
 
         @Option(names = "--catches")

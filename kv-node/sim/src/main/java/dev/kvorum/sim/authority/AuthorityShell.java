@@ -33,6 +33,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Costs;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Life;
 import dev.kvorum.sim.engine.Violation;
@@ -256,6 +257,7 @@ public final class AuthorityShell {
     }
 
     void onDurable(AuthorityGroupWrite write) {
+        shells.costs.of(address, Costs.Part.AUTHORITY).storedBytes += VolumeDisk.sizeBytes(write);
         checker.log().onDurable(address, volume, write);
     }
 
@@ -266,7 +268,9 @@ public final class AuthorityShell {
             return;
         }
         while (running != null && !inputs.isEmpty()) {
+            shells.costs.begin(address, Costs.Part.AUTHORITY);
             running.group().step(host.nowMs(), inputs.getFirst(), this::perform);
+            shells.costs.end();
             inputs.removeFirst();
         }
         inputs.clear();
@@ -337,7 +341,9 @@ public final class AuthorityShell {
         switch (event) {
             case AuthorityTrace.Applied(long index, var entry, var answer, var after) -> {
                 host.tell(() -> "applies " + index + " " + entry.command() + ": " + answer);
+                shells.costs.beginCheck();
                 checker.onApplied(toString(), index, entry, answer, after);
+                shells.costs.end();
             }
             case AuthorityTrace.InstalledState(long index, var state) -> checker.onInstalled(toString(), index, state);
             case AuthorityTrace.Asked(Command.BarrierPassed report) ->

@@ -9,6 +9,7 @@ import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.sim.engine.Costs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -20,12 +21,14 @@ public final class AuthorityShells {
     final Bootstrap document;
     final ConsensusConfig log;
     final int syncMostUs;
+    final Costs costs;
     final AuthorityChecker checker;
     final List<AuthorityShell> all = new ArrayList<>();
     private long minted = 1_000;
 
     /** Creates an authority without members. Each {@link AuthorityShell} adds itself. */
-    public AuthorityShells(Bootstrap document, ConsensusConfig log, int syncMostUs) {
+    public AuthorityShells(Bootstrap document, ConsensusConfig log, int syncMostUs, Costs costs) {
+        this.costs = costs;
         this.document = document;
         this.log = log;
         this.syncMostUs = syncMostUs;

@@ -13,6 +13,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Costs;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
 import dev.kvorum.sim.engine.SimulatedWorld;
@@ -47,7 +48,7 @@ final class AuthorityWorld extends SimulatedWorld {
         super(new Network(settings.network(), settings.nodes(), luck.network()), trail);
         this.settings = settings;
         document = document(settings.nodes());
-        shells = new AuthorityShells(document, settings.log(), settings.syncMostUs());
+        shells = new AuthorityShells(document, settings.log(), settings.syncMostUs(), new Costs(settings.nodes()));
         clients = new AuthorityClients(this, luck.load());
         for (int address = 0; address < settings.nodes(); address++) {
             nodes.add(new AuthorityNode(this, address, luck.nodes().split()));

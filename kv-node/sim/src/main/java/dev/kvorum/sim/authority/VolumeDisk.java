@@ -1,9 +1,11 @@
 package dev.kvorum.sim.authority;
 
 import dev.kvorum.core.consensus.log.Damage;
+import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.node.AuthorityGroupWrite;
 import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayDeque;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,15 @@ final class VolumeDisk {
         this.node = node;
         this.syncMostUs = syncMostUs;
         this.dice = dice;
+    }
+
+    static long sizeBytes(AuthorityGroupWrite write) {
+        Stream<byte[]> parts = switch (write) {
+            case AuthorityGroupWrite.LogWrite log -> log.entries().stream().map(Entry::payload);
+            case AuthorityGroupWrite.StateWrite applied -> applied.state().sections().values().stream();
+            case AuthorityGroupWrite.SnapshotWrite whole -> whole.state().sections().values().stream();
+        };
+        return parts.mapToLong(part -> part.length).sum();
     }
 
     /** Makes each sync slower by this factor; 1 is a healthy disk. */

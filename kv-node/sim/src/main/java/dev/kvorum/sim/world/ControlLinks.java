@@ -12,6 +12,7 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.sim.authority.AuthorityShell;
 import dev.kvorum.sim.engine.Action;
+import dev.kvorum.sim.engine.Costs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -168,6 +169,7 @@ final class ControlLinks {
         message.write(out);
         byte[] bytes = out.toBytes();
         world.trail().mix(bytes.length);
+        world.costs().onSent(node.index(), Costs.Part.AUTHORITY, 1, bytes.length);
         for (int copies = world.network().copies(); copies > 0; copies--) {
             carry(from, to.owner(), () -> to.owner().hear(to, ControlMessage.read(new WireReader(bytes))));
         }

@@ -13,6 +13,7 @@ import dev.kvorum.core.membership.packet.Seed;
 import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.node.lane.MemberWatch;
 import dev.kvorum.core.node.link.ControlMessage;
+import dev.kvorum.sim.engine.Costs;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,9 @@ final class Gossiper {
 
     private void step(MembershipInput input) {
         if (!node.control().isSilent()) {
+            world.costs().begin(node.index(), Costs.Part.MEMBERSHIP);
             machine.step(node.nowMs(), input, this::perform);
+            world.costs().end();
         }
     }
 
@@ -102,6 +105,7 @@ final class Gossiper {
 
     private void send(MembershipEffect.Send send) {
         byte[] packet = MembershipCodec.encode(send.packet());
+        world.costs().onSent(node.index(), Costs.Part.MEMBERSHIP, 1, packet.length);
         int to = world.indexOfHost(send.contact().host());
         switch (send.transport()) {
             case UDP -> {

@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.node.Greetings;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.sim.engine.Costs;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Connection.End;
 import java.util.Arrays;
@@ -27,18 +28,28 @@ final class Links {
     private final World world;
     private final @Nullable Connection[] current;
     private final CRC32C checksum = new CRC32C();
+    private int lastDialled;
 
     Links(Node node, World world) {
         this.node = node;
         this.world = world;
+        this.lastDialled = node.index();
         this.current = new @Nullable Connection[world.nodes().size()];
     }
 
     void begin() {
-        for (int peer = node.index() + 1; peer < world.nodes().size(); peer++) {
-            dial(peer, LEAST_PAUSE_US);
-        }
+        dialNewHosts();
         node.later(SWEEP_US, this::sweep);
+    }
+
+    /** Begins to dial the hosts of the first ring, and all up to the last one that a ring has named since. */
+    void dialNewHosts() {
+        int last = node.ring().nodes().stream()
+                .mapToInt(other -> world.indexOf(other.id()))
+                .reduce(world.founding().nodes().size() - 1, Math::max);
+        while (lastDialled < last) {
+            dial(++lastDialled, LEAST_PAUSE_US);
+        }
     }
 
     // ---- opening and closing
@@ -219,6 +230,7 @@ final class Links {
             return;
         }
         End receiver = connection.other(connection.end(node));
+        world.costs().onSent(node.index(), Costs.Part.LANES, 0, frame.length);
         transmit(connection, receiver, frame);
         if (world.network().doubles()) {
             transmit(connection, receiver, frame);

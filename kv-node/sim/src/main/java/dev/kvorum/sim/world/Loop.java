@@ -28,8 +28,10 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.turn.Scheduler;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.engine.Costs;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -57,6 +59,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private final BackgroundScheduler background;
     private final ClientMeter meter;
     private final FrameWriter[] frames;
+    private final BitSet unsent = new BitSet();
     private final long begunMs;
     private final TreeMap<Long, Consumer<WatchMessage.Answer>> askers = new TreeMap<>();
     private long lastAskerId;
@@ -140,7 +143,9 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     void ask(long requestId, ClientRequest request) {
         showDoubts();
         meter.onAsked(node.nowMs());
+        world.costs().begin(node.index(), Costs.Part.LANES);
         data.ask(node.nowMs(), requestId, request);
+        world.costs().end();
         flush();
     }
 
@@ -173,7 +178,9 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             default -> world.tell(node, () -> "<- " + input);
         }
         showDoubts();
+        world.costs().begin(node.index(), Costs.Part.LANES);
         data.take(node.nowMs(), input);
+        world.costs().end();
         showDoubts();
         flush();
     }
@@ -256,7 +263,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
-            case ReplicationEffect.Prolonged _ -> {}
+            case ReplicationEffect.Prolonged _, ReplicationEffect.ToAllLanes _ -> {}
             case ReplicationEffect.Request(var _, ClientRequest request) ->
                 world.witness()
                         .onRequest(node, request.key().slot(), ((Operation.Participate) request.operation()).message());
@@ -424,17 +431,18 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     private void addToFrame(int peer, NodeId to, ReplicationMessage message) {
         if (node.links().reaches(peer, to)) {
+            world.costs().onSent(node.index(), Costs.Part.LANES, 1, 0);
             frames[peer].add(message);
+            unsent.set(peer);
         }
     }
 
     private void flush() {
-        for (int peer = 0; peer < frames.length; peer++) {
-            if (!frames[peer].isEmpty()) {
-                long commit = node.authority().volume().synced();
-                node.links().send(peer, frames[peer].finish(node.nowMs(), node.wallMs(), commit));
-            }
+        for (int peer = unsent.nextSetBit(0); peer >= 0; peer = unsent.nextSetBit(peer + 1)) {
+            long commit = node.authority().volume().synced();
+            node.links().send(peer, frames[peer].finish(node.nowMs(), node.wallMs(), commit));
         }
+        unsent.clear();
     }
 
     void receive(NodeId from, FrameReader reader) {

@@ -61,11 +61,11 @@ public final class Node implements Victim {
     private boolean torn;
     private boolean dead;
 
-    Node(World world, int index, Dice dice, Dice diskLuck) {
+    Node(World world, int index, RingNode place, Dice dice, Dice diskLuck) {
         this.world = world;
         this.life = new Life<>(world.schedule(), Action::run);
         this.index = index;
-        this.place = world.founding().nodes().get(index);
+        this.place = place;
         this.dice = dice;
         this.disk = new Disk(this, world.settings().disk(), diskLuck);
         this.clock = WallClock.of(world.settings().clocks(), dice);
@@ -327,6 +327,9 @@ public final class Node implements Victim {
         decided = newer;
         tell(newer.told(world));
         links.judgeAgain();
+        if (hasOtherNodes) {
+            links.dialNewHosts();
+        }
         if (hasOtherNodes && gossiper != null) {
             gossiper.adoptNodes();
         }

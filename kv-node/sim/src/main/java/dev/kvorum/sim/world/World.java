@@ -25,6 +25,8 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.sim.authority.Agreed;
 import dev.kvorum.sim.authority.AuthorityShells;
+import dev.kvorum.sim.authority.Volume;
+import dev.kvorum.sim.engine.Costs;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Network;
@@ -54,6 +56,7 @@ public final class World extends SimulatedWorld {
 
     private final WorldSettings settings;
     private final Healing healing;
+    private final Costs costs;
     private final Losses losses = new Losses(schedule);
     private final Witness witness;
     private final Bootstrap document;
@@ -69,24 +72,40 @@ public final class World extends SimulatedWorld {
     private long leastTaskUs;
 
     public World(WorldSettings settings, Healing healing, Luck luck, Trail trail, Witness witness) {
+        this(settings, settings.nodes(), healing, luck, trail, witness);
+    }
+
+    /** Only the first {@code founders} nodes bootstrap the cluster. The others join it when they are started. */
+    public World(WorldSettings settings, int founders, Healing healing, Luck luck, Trail trail, Witness witness) {
         super(new Network(settings.network(), settings.nodes(), luck.network()), trail);
+        this.costs = new Costs(settings.nodes());
         this.healing = healing;
         this.settings = settings;
         this.witness = witness;
-        this.document = document(settings, healing);
+        this.document = document(settings, founders, healing);
         AuthorityState first = Rules.found(document);
         this.founding = first.ring();
         this.founded = Decided.of(0, founding, first);
         this.decisions = new Decisions(founded);
         this.authority =
-                new AuthorityShells(document, log(luck.nodes()), settings.disk().syncMostUs());
+                new AuthorityShells(document, log(luck.nodes()), settings.disk().syncMostUs(), costs);
         authority.listen(this::onAgreed);
-        for (RingNode node : founding.nodes()) {
+        List<RingNode> places = new ArrayList<>(founding.nodes());
+        places.addAll(places(settings).subList(founders, settings.nodes()));
+        for (RingNode node : places) {
             indexes.put(node.id(), indexes.size());
             hosts.put(node.host(), hosts.size());
         }
         for (int index = 0; index < settings.nodes(); index++) {
-            nodes.add(new Node(this, index, luck.nodes().split(), luck.disks().split()));
+            nodes.add(new Node(
+                    this,
+                    index,
+                    places.get(index),
+                    luck.nodes().split(),
+                    luck.disks().split()));
+        }
+        for (Node later : nodes.subList(founders, nodes.size())) {
+            later.authority().replace(Volume.blank(later.id(), authority.mintVolume()));
         }
     }
 
@@ -128,8 +147,8 @@ public final class World extends SimulatedWorld {
                 .toList();
     }
 
-    private static Bootstrap document(WorldSettings settings, Healing healing) {
-        List<RingNode> nodes = places(settings);
+    private static Bootstrap document(WorldSettings settings, int founders, Healing healing) {
+        List<RingNode> nodes = places(settings).subList(0, founders);
         BucketSettings bucket = new BucketSettings(
                 Bootstrap.DEFAULT_BUCKET,
                 BucketSettings.Mode.QUORUM,
@@ -209,6 +228,10 @@ public final class World extends SimulatedWorld {
 
     public WorldSettings settings() {
         return settings;
+    }
+
+    public Costs costs() {
+        return costs;
     }
 
     public Losses losses() {
