@@ -6,7 +6,8 @@ package dev.kvorum.core.authority;
  * @param answerWithinMs how long a client's command is retried before the client is told that no answer came
  * @param retryMs the time between two attempts to bring a command to the leader
  * @param longestPauseMs the cap of the exponential back-off between a starting node's attempts to register
- * @param mostWaiting how many commands may wait at one node, its own and those that other nodes forwarded
+ * @param mostWaiting how many commands may wait at one node, its own and those that other nodes forwarded. Each
+ *     node may have three reports waiting at the leader, which must leave room for other commands
  */
 public record AuthorityConfig(int answerWithinMs, int retryMs, int longestPauseMs, int mostWaiting) {
 
@@ -19,6 +20,6 @@ public record AuthorityConfig(int answerWithinMs, int retryMs, int longestPauseM
     }
 
     public static AuthorityConfig standard() {
-        return new AuthorityConfig(5_000, 500, 10_000, 1_024);
+        return new AuthorityConfig(5_000, 500, 10_000, 4_096);
     }
 }

@@ -1,6 +1,5 @@
 package dev.kvorum.core.removal;
 
-import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
@@ -35,7 +34,6 @@ public final class Removal {
 
     public final Steps steps;
     private final LaneState here;
-    private final Lane lane;
     private final Leading leading;
     private final Settling settling;
     private final PageDeletion pages;
@@ -47,7 +45,6 @@ public final class Removal {
 
     public Removal(LaneState here, LocalObjects objects, Settling settling, Fetching fetching, Leading leading) {
         this.here = here;
-        this.lane = here.lane;
         this.leading = leading;
         this.settling = settling;
         this.pages = new PageDeletion(here, leading);

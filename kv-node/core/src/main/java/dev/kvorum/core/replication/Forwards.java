@@ -400,6 +400,7 @@ final class Forwards {
             left = left.from(0);
         }
         long number = numbers.merge(forward.target, 1L, Long::sum);
+        here.links.watch(forward.target);
         here.send(
                 forward.target, new Forward(forward.id, here.session(), number, forward.detour, left, forward.ticket));
     }

@@ -113,11 +113,11 @@ class AuthorityTest {
 
     @Test
     void tooManyCommandsAreRefusedAtOnce() {
-        for (int ticket = 0; ticket < 2_000; ticket++) {
+        for (int ticket = 0; ticket < 5_000; ticket++) {
             take(fresh, new Submit(ticket, 0, new OpenSession("a")));
         }
         assertThat(of(Unanswered.class))
-                .hasSize(2_000 - AuthorityConfig.standard().mostWaiting())
+                .hasSize(5_000 - AuthorityConfig.standard().mostWaiting())
                 .allMatch(each -> each.trouble() == Trouble.OVERLOADED && each.outcome() == Outcome.NOT_APPLIED);
     }
 

@@ -2,6 +2,9 @@ package dev.kvorum.sim.engine;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
 /** Counts what each part of each node sends, and the real time that its machines take. Nothing in a run reads it. */
@@ -24,12 +27,14 @@ public final class Costs {
 
     private final ArrayDeque<Account> open = new ArrayDeque<>();
     private final Account simulator = new Account();
-    private final Account[][] accounts;
+    private final Map<Part, Account[]> accounts = new EnumMap<>(Part.class);
     private LongSupplier nanoClock = () -> 0;
     private long sinceNanos;
 
     public Costs(int nodes) {
-        accounts = new Account[nodes][Part.values().length];
+        for (Part part : Part.values()) {
+            accounts.put(part, new Account[nodes]);
+        }
         reset();
         open.push(simulator);
     }
@@ -39,13 +44,13 @@ public final class Costs {
     }
 
     public void reset() {
-        for (Account[] ofNode : accounts) {
-            Arrays.setAll(ofNode, _ -> new Account());
+        for (Account[] ofPart : accounts.values()) {
+            Arrays.setAll(ofPart, _ -> new Account());
         }
     }
 
     public Account of(int node, Part part) {
-        return accounts[node][part.ordinal()];
+        return Objects.requireNonNull(accounts.get(part))[node];
     }
 
     public void onSent(int node, Part part, int messages, int bytes) {

@@ -76,7 +76,7 @@ public final class LargeCluster implements Witness {
                 Healing.LeaderBucket.FOUNDED,
                 Feature.KNOWN_LEVEL);
         Luck luck = Luck.of(seed);
-        this.world = new World(settings, nodes, healing, luck, Trail.silent(), this);
+        this.world = new World(new World.Founding(settings, nodes), healing, luck, Trail.silent(), this);
         this.writers = new Writers(world, luck.load());
         this.report = report;
         this.first = world.nodes().subList(0, nodes);

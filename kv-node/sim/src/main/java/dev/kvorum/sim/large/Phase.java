@@ -37,11 +37,16 @@ public record Phase(String name, long ms, long entries, int writes, int failedWr
     }
 
     List<String> lines() {
-        String head = "%s: %d s, %d log entries, %d of %d writes failed";
+        String head = String.format(
+                Locale.ROOT,
+                "%s: %d s, %d log entries, %d of %d writes failed",
+                name,
+                ms / 1_000,
+                entries,
+                failedWrites,
+                writes);
         return IntStream.rangeClosed(0, costs.size())
-                .mapToObj(line -> line == 0
-                        ? String.format(Locale.ROOT, head, name, ms / 1_000, entries, failedWrites, writes)
-                        : line(costs.get(line - 1)))
+                .mapToObj(line -> line == 0 ? head : line(costs.get(line - 1)))
                 .toList();
     }
 

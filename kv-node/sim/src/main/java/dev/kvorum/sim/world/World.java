@@ -72,15 +72,18 @@ public final class World extends SimulatedWorld {
     private long leastTaskUs;
 
     public World(WorldSettings settings, Healing healing, Luck luck, Trail trail, Witness witness) {
-        this(settings, settings.nodes(), healing, luck, trail, witness);
+        this(new Founding(settings, settings.nodes()), healing, luck, trail, witness);
     }
 
     /** Only the first {@code founders} nodes bootstrap the cluster. The others join it when they are started. */
-    public World(WorldSettings settings, int founders, Healing healing, Luck luck, Trail trail, Witness witness) {
-        super(new Network(settings.network(), settings.nodes(), luck.network()), trail);
+    public record Founding(WorldSettings settings, int founders) {}
+
+    public World(Founding start, Healing healing, Luck luck, Trail trail, Witness witness) {
+        super(new Network(start.settings.network(), start.settings.nodes(), luck.network()), trail);
+        int founders = start.founders;
+        this.settings = start.settings;
         this.costs = new Costs(settings.nodes());
         this.healing = healing;
-        this.settings = settings;
         this.witness = witness;
         this.document = document(settings, founders, healing);
         AuthorityState first = Rules.found(document);

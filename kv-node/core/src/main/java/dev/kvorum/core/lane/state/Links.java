@@ -55,7 +55,7 @@ public final class Links {
         boolean open;
         boolean silent;
 
-        /** Whether somebody has asked {@link #isBehind} since the last probe. */
+        /** Whether the lane has depended on this node since the last probe, and so probes it in the next round. */
         boolean isWatched;
 
         Standing standing = Standing.STARTING;
@@ -137,6 +137,11 @@ public final class Links {
         }
     }
 
+    /** Called when a request is sent to a node that may be no neighbour. One of its event loops may hang alone. */
+    public void watch(NodeId node) {
+        peer(node).isWatched = true;
+    }
+
     /** Whether the node lags behind this one's messages, many of which may lie in the buffers of the sockets. */
     public boolean isBehind(NodeId node) {
         Peer peer = peer(node);
@@ -183,7 +188,7 @@ public final class Links {
         List<NodeId> overdue = new ArrayList<>(0);
         peers.forEach((node, peer) -> {
             boolean isAwaited = peer.waitingSinceMs >= 0 || peer.silent;
-            if (peer.open && isAwaited && hadTurn && !peer.silent) {
+            if (peer.open && isAwaited && hadTurn) {
                 overdue.add(node);
             }
             if (peer.open && (hasTurn || isAwaited || peer.isWatched || isNeighbour(node))) {
@@ -272,8 +277,8 @@ public final class Links {
             boolean isInRing = here.hasRing() && here.ring().node(node) != null;
             var sight = new LiveView.Sight(
                     node,
-                    isInRing && isOpen(node) ? here.votes(peer(node).standing) : null,
-                    isInRing && isLive(node) ? peer(node).pace : null);
+                    (isInRing && isOpen(node)) ? here.votes(peer(node).standing) : null,
+                    (isInRing && isLive(node)) ? peer(node).pace : null);
             if (!here.view().has(sight)) {
                 changes.add(sight);
             }
