@@ -164,7 +164,13 @@ public class NodePoller implements NodeWatch {
                 && report.state() == NodeReport.State.READY
                 && report.isLike(former.report())
                 && Objects.equals(report.id(), former.report().id())
+                && (former.isMoving() || hasSameRing(report, former.report()))
+                && node.newsSeen == node.budget.news()
                 && !node.budget.isOutdated(former);
+    }
+
+    private static boolean hasSameRing(NodeReport one, NodeReport other) {
+        return one.epoch() == other.epoch() && Objects.equals(one.ringHash(), other.ringHash());
     }
 
     private @Nullable CopyReport copying(Door door, Asked node) {
@@ -188,14 +194,19 @@ public class NodePoller implements NodeWatch {
      * leader is passed on every five seconds, to keep the status current.
      */
     private Answered askMember(Door door, Asked node, NodeReport report) {
-        Answered answer = node.budget.fetch(() -> new Answered(
-                report,
-                sorted(admin.members(door)),
-                report.state() == NodeReport.State.RECOVERING ? copying(door, node) : null,
-                report.state() == NodeReport.State.FENCED
-                        ? null
-                        : node.budget.shared(admin.transitions(door).orElse(null)),
-                null));
+        node.newsSeen = node.budget.news();
+        boolean isUrgent = node.answer instanceof Answered known && known.votes();
+        boolean led = node.answer instanceof Answered known && known.leads();
+        Answered answer = node.budget.fetch(
+                isUrgent,
+                () -> new Answered(
+                        report,
+                        sorted(admin.members(door)),
+                        report.state() == NodeReport.State.RECOVERING ? copying(door, node) : null,
+                        report.state() == NodeReport.State.FENCED
+                                ? null
+                                : node.budget.shared(admin.transitions(door).orElse(null), led),
+                        null));
         Instant now = progressClock.instant();
         node.listsDueAt = now.plus(node.budget.life(answer).truncatedTo(ChronoUnit.SECONDS));
         if (node.answer instanceof Answered former
@@ -236,6 +247,7 @@ public class NodePoller implements NodeWatch {
         Instant progressDueAt = Instant.MIN;
         Instant movesDueAt = Instant.MIN;
         Instant listsDueAt = Instant.MIN;
+        long newsSeen;
         volatile Duration pause = Duration.ofSeconds(1);
 
         Asked(PollBudget budget) {

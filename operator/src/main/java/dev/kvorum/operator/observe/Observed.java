@@ -160,10 +160,11 @@ public record Observed(
     public Optional<TransitionReport> transitions() {
         TransitionReport newest = null;
         for (PodSeen pod : pods) {
-            if (pod.answer() instanceof Answered answer
-                    && answer.transitions() instanceof TransitionReport next
-                    && (newest == null || next.epoch() + (answer.leads() ? 1 : 0) > newest.epoch())) {
-                newest = next;
+            if (pod.answer() instanceof Answered answer) {
+                TransitionReport next = answer.transitions();
+                if (next != null && (newest == null || next.epoch() + (answer.leads() ? 1 : 0) > newest.epoch())) {
+                    newest = next;
+                }
             }
         }
         return Optional.ofNullable(newest);

@@ -5,6 +5,7 @@ import dev.kvorum.operator.observe.NodeAnswer.Answered;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ final class PollBudget {
     private static final int LONG_LISTS_AT_ONCE = 8;
 
     private final Semaphore longLists = new Semaphore(LONG_LISTS_AT_ONCE);
+    private final AtomicLong news = new AtomicLong();
     private volatile int nodes;
     private volatile @Nullable Answered ofLeader;
     private @Nullable TransitionReport newest;
@@ -51,15 +53,26 @@ final class PollBudget {
         return leader != null && !Objects.equals(leader.changeId(), answer.changeId());
     }
 
-    /** Fetches a node's lists, after others if they are likely to be long. */
-    Answered fetch(Supplier<Answered> lists) {
+    /**
+     * Counts the changes in the leader's list of members. Each makes all lists outdated, so that a rolling restart is
+     * not judged by lists from before its last step.
+     */
+    long news() {
+        return news.get();
+    }
+
+    /** Fetches a node's lists. Long ones wait for those of other nodes, unless they are urgent. */
+    Answered fetch(boolean isUrgent, Supplier<Answered> lists) {
         Answered leader = ofLeader;
-        int permits = leader != null && leader.entries() >= LONG_LIST ? 1 : 0;
+        int permits = !isUrgent && leader != null && leader.entries() >= LONG_LIST ? 1 : 0;
         longLists.acquireUninterruptibly(permits);
         try {
             Answered answer = lists.get();
             if (answer.leads()) {
                 ofLeader = answer;
+                if (leader != null && !leader.members().equals(answer.members())) {
+                    news.incrementAndGet();
+                }
             }
             return answer;
         } finally {
@@ -69,13 +82,16 @@ final class PollBudget {
 
     /**
      * Returns the newest report that any node has given of the same ring change, so that the operator does not keep a
-     * list of moves for each node.
+     * list of moves for each node. Only the leader's has the progress of all moves.
      */
-    synchronized @Nullable TransitionReport shared(@Nullable TransitionReport report) {
+    synchronized @Nullable TransitionReport shared(@Nullable TransitionReport report, boolean isOfLeader) {
         if (report == null || report.moves().size() < LONG_LIST) {
             return report;
         }
-        if (newest == null || !newest.isLike(report) || report.epoch() > newest.epoch()) {
+        if (newest == null
+                || !newest.isLike(report)
+                || report.epoch() > newest.epoch()
+                || (isOfLeader && report.epoch() == newest.epoch())) {
             newest = report;
         }
         return newest;

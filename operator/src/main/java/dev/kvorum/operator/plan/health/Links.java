@@ -99,11 +99,12 @@ public final class Links {
 
     /** Compares ids, because a pod whose volume was replaced can have the name of a former member. */
     private static boolean says(PodSeen one, PodSeen about, Predicate<MemberReport> what) {
-        return one.answer() instanceof Answered own
-                && about.answer() instanceof Answered theirs
-                && theirs.report().id() instanceof String id
-                && own.cutOff().get(id) instanceof MemberReport member
-                && what.test(member);
+        if (!(one.answer() instanceof Answered own) || !(about.answer() instanceof Answered theirs)) {
+            return false;
+        }
+        String id = theirs.report().id();
+        MemberReport member = id == null ? null : own.cutOff().get(id);
+        return member != null && what.test(member);
     }
 
     private static Stream<NodeReport> report(PodSeen pod) {

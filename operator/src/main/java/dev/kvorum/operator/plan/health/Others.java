@@ -8,6 +8,8 @@ import dev.kvorum.operator.observe.PodSeen;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -57,10 +59,10 @@ public final class Others {
     }
 
     private static Stream<String> unseen(Answered answered, List<String> pods) {
-        List<String> alive = answered.members().stream()
+        Set<String> alive = answered.members().stream()
                 .filter(MemberReport::isAlive)
                 .map(MemberReport::name)
-                .toList();
+                .collect(Collectors.toSet());
         return pods.stream().filter(pod -> !alive.contains(pod));
     }
 }

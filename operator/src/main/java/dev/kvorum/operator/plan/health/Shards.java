@@ -47,7 +47,8 @@ public final class Shards {
     private int mostReached(RingReport.Row row) {
         int most = 0;
         for (String id : row.replicas()) {
-            most = Math.max(most, ready.get(id) instanceof PodSeen home ? reached(home, row) : 0);
+            PodSeen home = ready.get(id);
+            most = Math.max(most, home == null ? 0 : reached(home, row));
         }
         return most;
     }
@@ -55,7 +56,10 @@ public final class Shards {
     private int reached(PodSeen home, RingReport.Row row) {
         int reached = 0;
         for (String id : row.replicas()) {
-            reached += ready.get(id) instanceof PodSeen other && Links.work(home, other) ? 1 : 0;
+            PodSeen other = ready.get(id);
+            if (other != null && Links.work(home, other)) {
+                reached++;
+            }
         }
         return reached;
     }
