@@ -99,7 +99,7 @@ test_e2e() {
       --soak)
         case ${2:-} in '' | 0* | *[!0-9]* | ???????*) misuse '--soak needs a number of minutes, such as 90' ;; esac
         # With the optimizing compiler, which the clients' TLS needs to be cheap.
-        options="$options -Dkvorum.e2e.minutes=$2 -Dkvorum.test.brief=-XX:+UseSerialGC"
+        options="$options -Dkvorum.e2e.soakMinutes=$2 -Dkvorum.test.brief=-XX:+UseSerialGC"
         classes=${classes:+$classes,}SoakE2E
         shift
         ;;

@@ -22,6 +22,8 @@ final class LoopVolume implements AutoCloseable {
         image = Files.createTempFile("kvorum-volume-", ".ext4");
         mount = Files.createTempDirectory("kvorum-volume-");
         filler = mount.resolve("filler");
+        image.toFile().deleteOnExit();
+        mount.toFile().deleteOnExit();
         try (var file = new RandomAccessFile(image.toFile(), "rw")) {
             file.setLength(SIZE_BYTES);
         }
@@ -57,7 +59,7 @@ final class LoopVolume implements AutoCloseable {
 
     private void unmount() {
         Shell.run("umount", "--lazy", mount.toString()).mustSucceed();
-        Shell.run("rm", "-d", image.toString(), mount.toString()).mustSucceed();
+        Shell.run("rm", "-df", image.toString(), mount.toString()).mustSucceed();
     }
 
     @Override

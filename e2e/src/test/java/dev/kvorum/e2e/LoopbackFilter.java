@@ -15,6 +15,8 @@ final class LoopbackFilter implements AutoCloseable {
 
     private static final String TABLE = "table ip kvorum_e2e";
 
+    private final Thread onExit = new Thread(LoopbackFilter::remove);
+
     LoopbackFilter(List<Node> oneSide, List<Node> otherSide) {
         StringJoiner pairs = new StringJoiner(", ");
         for (Node one : oneSide) {
@@ -27,6 +29,7 @@ final class LoopbackFilter implements AutoCloseable {
                   set cut { type ipv4_addr . ipv4_addr; timeout 3m; elements = { %2$s }; }
                   chain input { type filter hook input priority 0; ip saddr . ip daddr @cut drop; }
                 }""".formatted(TABLE, pairs)).mustSucceed();
+        Runtime.getRuntime().addShutdownHook(onExit);
     }
 
     /** Builds the library that the nodes need in {@code LD_PRELOAD}. Without it, packets do not show their sender. */
@@ -47,6 +50,11 @@ final class LoopbackFilter implements AutoCloseable {
 
     @Override
     public void close() {
+        Runtime.getRuntime().removeShutdownHook(onExit);
+        remove();
+    }
+
+    private static void remove() {
         Shell.run("nft", "delete " + TABLE).mustSucceed();
     }
 }

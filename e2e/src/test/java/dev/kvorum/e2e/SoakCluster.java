@@ -16,11 +16,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** A cluster of {@code soak.yaml} on the stand-in, with its users. Each zone's first node has a {@link LoopVolume}. */
@@ -37,7 +37,8 @@ final class SoakCluster implements AutoCloseable {
     private final SortedMap<String, LoopVolume> volumes = new TreeMap<>();
     private final Vertx vertx;
     private final AdminClient admin;
-    private final Map<String, Binding> users;
+    private final Binding app;
+    private final Binding jobs;
     private volatile List<Node> nodes;
 
     /** @param more further fields of the KVCluster's spec, in one line of YAML */
@@ -53,8 +54,9 @@ final class SoakCluster implements AutoCloseable {
             volumes.put(firstNodeOf(zone), new LoopVolume(directoryOf("data-" + firstNodeOf(zone))));
             ground.run("uncordon", zone);
         }
-        ground.awaitReady(name, LIMIT);
-        users = Map.of("app", user("app"), "jobs", user("jobs"));
+        await(name + " is ready", () -> field(".status.phase").equals("Ready"));
+        app = user("app");
+        jobs = user("jobs");
         admin = AdminClient.overTls(ground, name);
         nodes = ground.running(name);
         // The client finds the nodes in the stand-in's hosts file. A name that has left it is asked of nobody.
@@ -100,19 +102,32 @@ final class SoakCluster implements AutoCloseable {
 
     /** A client on the single endpoint, which connects to any node, whether that is healthy or not. */
     RoamingClient client(String bucket) {
-        Binding user = users.get(bucket.equals("redis") ? "jobs" : "app");
-        return new RoamingClient(() -> {
+        return client(bucket, () -> {
             List<Node> all = nodes;
-            String address =
-                    all.get(ThreadLocalRandom.current().nextInt(all.size())).address();
-            return new RedisTalk(user.secure(RedisTalk.connect(address, RoamingClient.PORT, HUNG)))
-                    .prepare("AUTH", user.username(), user.password())
-                    .prepare("KV.BUCKET", bucket);
+            return all.get(ThreadLocalRandom.current().nextInt(all.size()));
         });
     }
 
+    /** Whether a write to a leader bucket through this node is answered. */
+    boolean serves(Node node) {
+        try (RoamingClient client = client("locks", () -> node)) {
+            client.call("SET", "through:" + node.name(), "served");
+            return true;
+        } catch (RoamingClient.Unavailable failure) {
+            return false;
+        }
+    }
+
+    private RoamingClient client(String bucket, Supplier<Node> node) {
+        Binding user = bucket.equals("redis") ? jobs : app;
+        return new RoamingClient(() -> new RedisTalk(
+                                user.secure(RedisTalk.connect(node.get().address(), RoamingClient.PORT, HUNG)))
+                        .prepare("AUTH", user.username(), user.password())
+                        .prepare("KV.BUCKET", bucket))
+                .withFullDisks();
+    }
+
     KvorumClient javaClient() {
-        Binding user = users.get("app");
         String uri = ZONES.stream()
                 .map(zone -> firstNodeOf(zone) + "." + name + "-nodes.default.svc")
                 .collect(Collectors.joining(",", "kvorums://", ""));
@@ -120,7 +135,7 @@ final class SoakCluster implements AutoCloseable {
                 vertx,
                 uri,
                 ClientOptions.defaults(),
-                ClientSecurity.none().withTrustedCa(user.ca()).withPassword(user.username(), user.password()));
+                ClientSecurity.none().withTrustedCa(app.ca()).withPassword(app.username(), app.password()));
     }
 
     static void await(String what, BooleanSupplier condition) {

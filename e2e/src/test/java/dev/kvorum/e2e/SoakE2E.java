@@ -26,6 +26,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * The soak test: a {@link SoakLoad} under {@link SoakFaults}, on a cluster with TLS, users, backups and autoscaling.
@@ -35,12 +36,18 @@ import org.junit.jupiter.api.Test;
  */
 @Needs({Ability.LOOPBACK_FILTER, Ability.LOOP_DEVICES, Ability.SIX_NODES})
 @Order(Grounds.AFTER_DEMO)
+@EnabledIfSystemProperty(named = "kvorum.e2e.soakMinutes", matches = ".+", disabledReason = "runs with --soak")
 class SoakE2E {
 
-    private static final int MINUTES = Integer.getInteger("kvorum.e2e.minutes", 10);
+    private static final int MINUTES = Integer.getInteger("kvorum.e2e.soakMinutes", 10);
     private static final long SEED = Long.getLong("kvorum.e2e.seed", 1);
     private static final int CYCLES = Math.max(1, MINUTES / 30);
+    private static final int SURE_REHEARSAL_SECONDS = 20 * 60;
     private static final double MAX_GROWTH = 1.1;
+
+    /** Most resident memory is the fixed heap, so a tenth of it would hide a leak. */
+    private static final int MAX_MEMORY_GROWTH_MIB = 24;
+
     private static final Duration REST = Duration.ofSeconds(8);
 
     private final StandInGround ground = (StandInGround) Grounds.empty();
@@ -51,24 +58,23 @@ class SoakE2E {
     private final Throughput throughput = new Throughput();
     private final Timeline timeline = new Timeline(() -> ScaledCluster.secondsSince(this.begunNs));
     private long begunNs = System.nanoTime();
-    private SoakCluster cluster;
-    private SoakLoad load;
-    private SoakFaults faults;
-    private SoakRecorder recorder;
-    private Node survivor;
+
+    private record Ended(SoakLoad load, String survivor, String lastBackup) {}
 
     @Test
     void faultsAndResizesLoseNothingAndLeakNothing() throws IOException {
         Directories.delete(directory);
         Files.createDirectories(directory);
         try {
-            String backup = soak();
+            Ended ended = soak();
+            String backup = ended.lastBackup;
             String restore = "restore: {backup: " + backup + ", store: {claimName: soak-backups, prefix: soak}}";
             try (SoakCluster restored = new SoakCluster(ground, "restored", restore)) {
-                load.verify(restored::client);
+                ended.load.verify(restored::client);
+                new SoakFaults(ground, restored, timeline, SEED).assertNoCrash();
             }
             note("A new cluster was restored from the last backup, " + backup + ", and holds the same.");
-            assertFlat();
+            assertFlat(ended.survivor);
             writePage("passed");
         } catch (IOException | RuntimeException | AssertionError failure) {
             note("Failed: " + failure + (failure.getCause() == null ? "" : ", caused by " + failure.getCause()));
@@ -80,23 +86,20 @@ class SoakE2E {
         }
     }
 
-    /** Returns the id of the last backup. */
-    private String soak() throws IOException {
+    private Ended soak() throws IOException {
         String backups = "backup: {store: {claimName: soak-backups, prefix: soak}, schedule: '*/2 * * * *',"
                 + " rehearse: '5-59/10 * * * *', fullEvery: 10m, keep: 20m}";
-        try (var started = new SoakCluster(ground, "soak", backups);
-                var clients = new SoakLoad(started::client, throughput, SEED)) {
-            cluster = started;
-            load = clients;
-            survivor = cluster.findNodes().getFirst();
+        try (var cluster = new SoakCluster(ground, "soak", backups);
+                var load = new SoakLoad(cluster::client, throughput, SEED)) {
             load.start(cluster.javaClient());
             begunNs = System.nanoTime();
-            faults = new SoakFaults(ground, cluster, timeline, SEED);
+            var faults = new SoakFaults(ground, cluster, timeline, SEED);
             Path logs = ground.home().resolve(".kvorum/logs");
-            try (var sampling = new SoakRecorder(cluster, timeline, throughput, logs, directory)) {
-                recorder = sampling;
+            Run run;
+            try (var recorder = new SoakRecorder(cluster, timeline, throughput, logs, directory)) {
+                run = new Run(cluster, load, faults, recorder);
                 for (int cycle = 0; cycle < CYCLES; cycle++) {
-                    runCycle(60.0 * MINUTES / CYCLES);
+                    run.runCycle(60.0 * MINUTES / CYCLES);
                 }
             } finally {
                 note(faults.count() + " faults and " + 2 * cycles.size() + " resizes have ended.");
@@ -105,90 +108,123 @@ class SoakE2E {
                 note(Collections.frequency(backupJobs.values(), "Completed")
                         + " scheduled backup jobs have completed.");
             }
-            return endUnharmed();
+            return new Ended(load, cluster.survivor(), run.endUnharmed());
         }
     }
 
-    private void runCycle(double seconds) throws IOException {
-        double from = timeline.now();
-        double planned = cycles.size() * seconds;
-        disturbUntil(planned + 0.3 * seconds);
-        load.beginRush();
-        resizeUntil(6, planned + 0.65 * seconds);
-        load.endRush();
-        resizeUntil(3, planned + seconds);
-        cycles.add(new Timeline.Span(from, timeline.now()));
-    }
+    /** What needs the running cluster. */
+    private final class Run {
+        private final SoakCluster cluster;
+        private final SoakLoad load;
+        private final SoakFaults faults;
+        private final SoakRecorder recorder;
+        private final Node survivor;
 
-    /** The autoscaler starts no scale-down while nodes keep failing, so faults wait until it has decided. */
-    private void resizeUntil(int size, double endSecond) throws IOException {
-        SoakCluster.await("the autoscaler wants " + size + " nodes", () -> {
-            load.assertRight();
-            return cluster.field(".status.autoscaler.targetReplicas").equals(Integer.toString(size));
-        });
-        System.out.printf("%5.0f s: %s%n", timeline.now(), cluster.field(".status.autoscaler.reason"));
-        disturbUntil(endSecond);
-        SoakCluster.await("the cluster has " + size + " nodes", () -> {
-            load.assertRight();
-            return cluster.findNodes().size() == size
-                    && cluster.field(".status.phase").equals("Ready");
-        });
-    }
-
-    private void disturbUntil(double endSecond) throws IOException {
-        do {
-            faults.injectNext();
-            load.awaitProgress();
-            assertThat(cluster.findNodes()).as("the running nodes").contains(survivor);
-            noteBackupJobs();
-            writePage("running");
-            Pause.of(REST);
-            recorder.sampleHeap(survivor);
-        } while (timeline.now() < endSecond);
-    }
-
-    /** The operator keeps only the last few objects, so they are collected as the run goes. */
-    private void noteBackupJobs() {
-        for (JsonNode job : ground.get("kvbackups").path("items")) {
-            String phase = job.at("/status/phase").asText();
-            assertThat(phase).as("%s", job.path("status")).isNotIn("Failed", "Partial");
-            backupJobs.put(job.at("/metadata/name").asText(), phase);
+        Run(SoakCluster cluster, SoakLoad load, SoakFaults faults, SoakRecorder recorder) {
+            this.cluster = cluster;
+            this.load = load;
+            this.faults = faults;
+            this.recorder = recorder;
+            this.survivor = cluster.findNodes().getFirst();
         }
-        assertThat(cluster.field(".status.backup.rehearsalFailure")).isEmpty();
+
+        void runCycle(double seconds) throws IOException {
+            double from = timeline.now();
+            int backups = Collections.frequency(backupJobs.values(), "Completed");
+            String rehearsed = cluster.field(".status.backup.lastRehearsed");
+            double planned = cycles.size() * seconds;
+            disturbUntil(planned + 0.3 * seconds);
+            load.beginRush();
+            resizeUntil(6, planned + 0.65 * seconds);
+            load.endRush();
+            resizeUntil(3, planned + seconds);
+            assertThat(Collections.frequency(backupJobs.values(), "Completed"))
+                    .as("the completed backup jobs")
+                    .isGreaterThan(backups);
+            if (seconds >= SURE_REHEARSAL_SECONDS) {
+                assertThat(cluster.field(".status.backup.lastRehearsed"))
+                        .as("the last rehearsal")
+                        .isNotEqualTo(rehearsed);
+            }
+            cycles.add(new Timeline.Span(from, timeline.now()));
+        }
+
+        /** The autoscaler starts no scale-down while nodes keep failing, so faults wait until it has decided. */
+        private void resizeUntil(int size, double endSecond) throws IOException {
+            SoakCluster.await("the autoscaler wants " + size + " nodes", () -> {
+                load.assertRight();
+                return cluster.field(".status.autoscaler.targetReplicas").equals(Integer.toString(size));
+            });
+            System.out.printf("%5.0f s: %s%n", timeline.now(), cluster.field(".status.autoscaler.reason"));
+            disturbUntil(endSecond);
+            SoakCluster.await("the cluster has " + size + " nodes", () -> {
+                load.assertRight();
+                return cluster.findNodes().size() == size
+                        && cluster.field(".status.phase").equals("Ready");
+            });
+        }
+
+        private void disturbUntil(double endSecond) throws IOException {
+            do {
+                faults.injectNext();
+                load.awaitProgress();
+                assertThat(cluster.findNodes()).as("the running nodes").contains(survivor);
+                noteBackupJobs();
+                writePage("running");
+                Pause.of(REST);
+                recorder.sampleHeap(survivor);
+            } while (timeline.now() < endSecond);
+        }
+
+        /** The operator keeps only the last few objects, so they are collected as the run goes. */
+        private void noteBackupJobs() {
+            for (JsonNode job : ground.get("kvbackups").path("items")) {
+                String phase = job.at("/status/phase").asText();
+                assertThat(phase).as("%s", job.path("status")).isNotIn("Failed", "Partial");
+                backupJobs.put(job.at("/metadata/name").asText(), phase);
+            }
+            assertThat(cluster.field(".status.backup.rehearsalFailure")).isEmpty();
+        }
+
+        /** Returns the id of the last backup. */
+        String endUnharmed() throws IOException {
+            load.close();
+            load.assertRight();
+            load.verify(cluster::client);
+            note("No answer was wrong, no connection hung, and the cluster holds all that was acknowledged.");
+            faults.assertNoCrash();
+            assertThat(recorder.loggedErrors()).isEmpty();
+            note("No process crashed, and no node logged an error.");
+            ground.declare("KVBackup", "last", "cluster: soak");
+            SoakCluster.await(
+                    "the last backup has ended",
+                    () -> List.of("Completed", "Failed", "Partial")
+                            .contains(ground.get("kvbackup/last")
+                                    .at("/status/phase")
+                                    .asText()));
+            JsonNode status = ground.get("kvbackup/last").path("status");
+            assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Completed");
+            ground.run("delete", "kvbackup/last");
+            return status.path("backup").asText();
+        }
     }
 
-    private String endUnharmed() throws IOException {
-        load.close();
-        load.assertRight();
-        load.verify(cluster::client);
-        note("No answer was wrong, no connection hung, and the cluster holds all that was acknowledged.");
-        faults.assertNoCrash();
-        assertThat(recorder.loggedErrors()).isEmpty();
-        note("No process crashed, and no node logged an error.");
-        ground.declare("KVBackup", "last", "cluster: soak");
-        ground.run("wait", "--for=condition=Complete", "kvbackup/last", "--timeout=90s");
-        JsonNode status = ground.get("kvbackup/last").path("status");
-        assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Completed");
-        ground.run("delete", "kvbackup/last");
-        return status.path("backup").asText();
-    }
-
-    private void assertFlat() {
+    private void assertFlat(String survivor) {
         if (CYCLES < 3) {
             note("Growth is judged only in runs of 90 minutes or more.");
             return;
         }
         List<Measure> grown = new ArrayList<>();
         for (Measure measure : Measure.RESOURCES) {
-            double before = timeline.level(measure, survivor.name(), cycles.get(1));
-            double after = timeline.level(measure, survivor.name(), cycles.getLast());
+            double before = timeline.level(measure, survivor, cycles.get(1));
+            double after = timeline.level(measure, survivor, cycles.getLast());
             note("%s, on %s: %.0f in the second cycle, and %.0f in the last."
-                    .formatted(measure.title(), survivor.name(), before, after));
-            if (after > before * MAX_GROWTH) {
+                    .formatted(measure.title(), survivor, before, after));
+            if (after > (measure == Measure.MEMORY ? before + MAX_MEMORY_GROWTH_MIB : before * MAX_GROWTH)) {
                 grown.add(measure);
             }
         }
-        assertThat(grown).as("what has grown by more than a tenth").isEmpty();
+        assertThat(grown).as("what has grown").isEmpty();
     }
 
     private void note(String finding) {

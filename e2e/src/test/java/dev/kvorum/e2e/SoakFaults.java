@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
@@ -82,6 +83,7 @@ final class SoakFaults {
         count++;
         SoakCluster.await(
                 "all nodes are ready", () -> cluster.findNodes().stream().allMatch(cluster::isReady));
+        SoakCluster.await("all nodes serve", () -> cluster.findNodes().stream().allMatch(cluster::serves));
         assertNoCrash();
     }
 
@@ -90,9 +92,17 @@ final class SoakFaults {
         for (JsonNode pod : pods()) {
             assertThat(pod.at("/status/containerStatuses/0/restartCount").asInt())
                     .as("the restarts of %s, with %s", pod.at("/metadata/name"), pod.at("/status/containerStatuses"))
-                    .isLessThanOrEqualTo(killsByPodUid.getOrDefault(uid(pod), 0));
+                    .isLessThanOrEqualTo(killsByPodUid.getOrDefault(uid(pod), 0) + (wasRetired(pod) ? 1 : 0));
         }
         assertThat(ground.operator()).as("the operator's process").isEqualTo(operator);
+    }
+
+    /** A node that has left the ring exits once, if its pod is still there. */
+    private boolean wasRetired(JsonNode pod) {
+        return pod.at("/status/containerStatuses/0/restartCount").asInt() > 0
+                && ground.kubectl("logs", "--previous", pod.at("/metadata/name").asText())
+                        .out()
+                        .contains("the node was retired");
     }
 
     private String inject(Kind kind, SplittableRandom random) {
@@ -110,7 +120,8 @@ final class SoakFaults {
             case PAUSE -> pause(all.get(random.nextInt(all.size())), time);
             case ISOLATION -> separate(in(all, zones.subList(0, 1)), in(all, zones.subList(1, 3)), time);
             case PARTITION -> separate(in(all, zones.subList(0, 1)), in(all, zones.subList(1, 2)), time);
-            case FULL_DISK -> fill(cluster.firstNodeOf(zones.getFirst()), random.nextInt(3) * 60, time.plusSeconds(10));
+            case FULL_DISK ->
+                fill(cluster.firstNodeOf(zones.getFirst()), random.nextInt(3) * 60L, time.plusSeconds(10));
             case ROLLING_RESTART -> restartInTurn(mortal);
         };
     }
@@ -153,7 +164,7 @@ final class SoakFaults {
     }
 
     private String fill(String node, long freeMib, Duration time) {
-        LoopVolume volume = cluster.volumes().get(node);
+        LoopVolume volume = Objects.requireNonNull(cluster.volumes().get(node));
         try {
             volume.leaveFree(freeMib << 20);
             Pause.of(time);

@@ -28,6 +28,7 @@ final class SoakRecorder implements AutoCloseable {
 
     private static final int EVERY_SECONDS = 5;
     private static final double MIB = 1 << 20;
+    private static final Pattern ERROR = Pattern.compile(" ERROR |A fatal error|OutOfMemoryError|Exception in thread");
     private static final Pattern STATUS = Pattern.compile("(?s)RssAnon:\\s*(\\d+).*Threads:\\s*(\\d+)");
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
@@ -69,7 +70,7 @@ final class SoakRecorder implements AutoCloseable {
         for (Path log : Directories.files(directory)) {
             if (log.toString().endsWith(".log")) {
                 Files.readAllLines(log, ISO_8859_1).stream()
-                        .filter(line -> line.contains(" ERROR "))
+                        .filter(ERROR.asPredicate())
                         .forEach(line -> errors.add(log.getFileName() + ": " + line));
             }
         }

@@ -27,6 +27,9 @@ public final class RoamingClient implements AutoCloseable {
     private static final Pattern REFUSED = Pattern.compile("-(CLUSTERDOWN|BUSY|LOADING) ");
     private static final Pattern UNKNOWN = Pattern.compile("-(TIMEOUT|NOQUORUM|ERR (overloaded|starting|fenced)) ");
 
+    /** With {@code ERR}, some replica may have stored the write. */
+    private static final Pattern FULL = Pattern.compile("-(READONLY|ERR storage_full) ");
+
     /** A request has failed in a way that a fault explains. */
     public static final class Unavailable extends RuntimeException {
         public final boolean mayBeApplied;
@@ -44,6 +47,7 @@ public final class RoamingClient implements AutoCloseable {
 
     private final Connector connector;
     private final boolean mayTimeOut;
+    private boolean mayMeetFullDisks;
     private @Nullable RedisTalk talk;
 
     RoamingClient(Supplier<List<Node>> nodes, String bucket) {
@@ -59,6 +63,11 @@ public final class RoamingClient implements AutoCloseable {
     public RoamingClient(Connector connector) {
         this.mayTimeOut = false;
         this.connector = connector;
+    }
+
+    public RoamingClient withFullDisks() {
+        mayMeetFullDisks = true;
+        return this;
     }
 
     /** The content of a string or a number. */
@@ -135,8 +144,9 @@ public final class RoamingClient implements AutoCloseable {
     private void requireSuccess(String reply) {
         if (reply.startsWith("-")) {
             close();
-            boolean isUnknown = UNKNOWN.matcher(reply).lookingAt();
-            if (!isUnknown && !REFUSED.matcher(reply).lookingAt()) {
+            boolean isFull = mayMeetFullDisks && FULL.matcher(reply).lookingAt();
+            boolean isUnknown = UNKNOWN.matcher(reply).lookingAt() || (isFull && reply.startsWith("-ERR"));
+            if (!isUnknown && !isFull && !REFUSED.matcher(reply).lookingAt()) {
                 throw new AssertionError(reply);
             }
             throw new Unavailable(reply.substring(1, reply.indexOf(' ')), isUnknown);

@@ -9,11 +9,14 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /** Repeats steps on virtual threads, and collects what they throw. */
 public final class Workers {
+
+    private static final int LONGEST_STEP_MINUTES = 3;
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -39,7 +42,15 @@ public final class Workers {
     /** Waits for the steps that have begun, and returns all failures. */
     public List<Throwable> stop() {
         running = false;
-        threads.close();
+        threads.shutdown();
+        try {
+            if (!threads.awaitTermination(LONGEST_STEP_MINUTES, TimeUnit.MINUTES)) {
+                failures.add(new AssertionError("a step has not ended in " + LONGEST_STEP_MINUTES + " minutes"));
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            failures.add(interrupted);
+        }
         return failures();
     }
 

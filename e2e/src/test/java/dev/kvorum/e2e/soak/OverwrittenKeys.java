@@ -1,5 +1,7 @@
 package dev.kvorum.e2e.soak;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kvorum.e2e.leader.RoamingClient;
 import dev.kvorum.e2e.soak.Versions.Promise;
 import dev.kvorum.testkit.Pause;
@@ -14,6 +16,7 @@ final class OverwrittenKeys implements Application {
     private final Values values;
     private final Promise promise;
     private final List<Versions> keys;
+    private long hits;
 
     OverwrittenKeys(String prefix, int count, Values values, Promise promise) {
         this.prefix = prefix;
@@ -38,9 +41,11 @@ final class OverwrittenKeys implements Application {
 
     @Override
     public void verify(RoamingClient client) {
+        long before = hits;
         for (int number = 0; number < keys.size(); number++) {
             read(client, number, promise == Promise.EVENTUAL ? Promise.LATEST : promise);
         }
+        assertThat(hits).as("the keys that were found").isGreaterThan(before);
     }
 
     private void write(RoamingClient client, int number) {
@@ -60,6 +65,8 @@ final class OverwrittenKeys implements Application {
     }
 
     private void read(RoamingClient client, int number, Promise promised) {
-        keys.get(number).onRead(values.versionIn(client.call("GET", prefix + number), prefix + number), promised);
+        long version = values.versionIn(client.call("GET", prefix + number), prefix + number);
+        keys.get(number).onRead(version, promised);
+        hits += version == Versions.ABSENT ? 0 : 1;
     }
 }

@@ -74,13 +74,14 @@ public final class SoakLoad implements AutoCloseable {
         }
         for (String bucket : List.of("default", "locks")) {
             start("sessions", bucket, PAUSE_MS / 2, new Sessions());
-            start("counter", bucket, PAUSE_MS, new OwnCounter("counter"));
+            start("counter", bucket, PAUSE_MS, new OwnCounter(false, "counter"));
         }
-        start("counter", "redis", PAUSE_MS, new OwnCounter("left", "right"));
-        start("counter", "spread", PAUSE_MS, new OwnCounter("left", "right"));
+        start("counter", "redis", PAUSE_MS, new OwnCounter(true, "left", "right"));
+        start("counter", "spread", PAUSE_MS, new OwnCounter(true, "left", "right"));
         startQueue("list jobs", "redis", JobQueue.inAList());
         startQueue("list jobs", "spread", JobQueue.inAList());
         startQueue("stream jobs", "redis", prepare("redis", JobQueue::inAStream));
+        start("histories", "redis", 10 * PAUSE_MS, new Histories());
         startTransfers();
         start("watched writes", "locks", PAUSE_MS, new WatchedKeys(java.bucket("locks")));
     }

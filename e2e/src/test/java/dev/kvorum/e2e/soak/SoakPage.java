@@ -32,7 +32,7 @@ public final class SoakPage {
         this.kinds = faults.stream().map(Fault::kind).distinct().sorted().toList();
     }
 
-    /** @param findings sentences that stand above the plots */
+    /** The page, with the findings as sentences above the plots. */
     public static String of(String title, List<String> findings, Timeline timeline) {
         return new SoakPage(timeline).write(title, findings);
     }

@@ -43,7 +43,7 @@ public final class Timeline {
 
     /**
      * The 90th percentile of a line. Unlike a mean, it hardly depends on how long the cluster had which size, and
-     * unlike a maximum not on a single fault.
+     * unlike a maximum not on a single fault. The live heap has so few samples that it takes the median.
      */
     public synchronized double level(Measure measure, String line, Span span) {
         double[] values = lines(measure).getOrDefault(line, List.of()).stream()
@@ -54,7 +54,7 @@ public final class Timeline {
         if (values.length == 0) {
             throw new AssertionError(line + " has no sample of " + measure + " in " + span);
         }
-        return values[values.length * 9 / 10];
+        return values[measure == Measure.HEAP ? values.length / 2 : values.length * 9 / 10];
     }
 
     synchronized SortedMap<String, List<Sample>> lines(Measure measure) {

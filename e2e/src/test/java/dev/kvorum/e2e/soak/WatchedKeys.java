@@ -5,6 +5,7 @@ import static dev.kvorum.client.error.ErrorCode.FENCED;
 import static dev.kvorum.client.error.ErrorCode.OVERLOADED;
 import static dev.kvorum.client.error.ErrorCode.QUORUM_UNAVAILABLE;
 import static dev.kvorum.client.error.ErrorCode.STARTING;
+import static dev.kvorum.client.error.ErrorCode.STORAGE_FULL;
 import static dev.kvorum.client.error.ErrorCode.TIMEOUT;
 import static dev.kvorum.client.error.ErrorCode.UNREACHABLE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,8 +36,8 @@ final class WatchedKeys implements Application {
 
     private static final String PREFIX = "watched:";
     private static final int KEYS = 64;
-    private static final Set<ErrorCode> OF_A_FAULT =
-            EnumSet.of(QUORUM_UNAVAILABLE, OVERLOADED, FENCED, STARTING, TIMEOUT, UNREACHABLE, CONNECTION_LOST);
+    private static final Set<ErrorCode> OF_A_FAULT = EnumSet.of(
+            QUORUM_UNAVAILABLE, OVERLOADED, FENCED, STARTING, TIMEOUT, UNREACHABLE, CONNECTION_LOST, STORAGE_FULL);
 
     /** Longer than any outage that the soak test causes. */
     private static final Duration DELIVERY = Duration.ofSeconds(90);
