@@ -37,7 +37,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        subcommands = {Busy.class, ScaleOut.class, LookUpCost.class, Demo.class},
+        subcommands = {Busy.class, ScaleOut.class, LookUpCost.class, LargeNode.class, Demo.class},
         description = "Measures throughput, latency and cost. Without --server, it"
                 + " starts its own servers and removes them afterwards.")
 public final class Main implements Callable<Integer> {

@@ -42,6 +42,8 @@ final class ClassArchive {
         Path list = Files.write(work.resolve("classes.list"), lines(classes, files));
         List<String> command = new ArrayList<>(List.of(java.toString(), "-Xshare:dump"));
         command.addAll(Program.shape());
+        // Otherwise the archive would depend on the size of the build machine. G1 can read it too.
+        command.add("-XX:+UseSerialGC");
         command.addAll(List.of("-Xlog:disable", "-Xlog:all=error:stderr"));
         command.add("-XX:SharedClassListFile=" + list);
         command.add("-XX:SharedArchiveFile=" + archive);

@@ -20,7 +20,6 @@ enum Program {
      * can use the archive only partly or not at all.
      */
     private static final List<String> SHAPE = List.of(
-            "-XX:+UseSerialGC",
             "-XX:+UseCompactObjectHeaders",
             "--enable-native-access=ALL-UNNAMED",
             "--sun-misc-unsafe-memory-access=allow");
@@ -88,9 +87,21 @@ enum Program {
 
     /** All JVM flags of the program, except those that contain paths. */
     List<String> settings() {
-        return Stream.of(SHAPE, ALWAYS, memory(), compiler())
+        return Stream.of(SHAPE, ALWAYS, collector(), memory(), compiler())
                 .flatMap(List::stream)
                 .toList();
+    }
+
+    /**
+     * For a node, the JVM chooses the garbage collector by the container: G1 with two CPUs and 1,792 MiB or more, and
+     * otherwise the serial collector. That is cheaper, but a full collection stops the node for a time that grows with
+     * the heap. G1 would shrink the heap in the full collection at the node's start.
+     */
+    private List<String> collector() {
+        return switch (this) {
+            case KV_NODE -> List.of("-XX:MaxGCPauseMillis=50", "-XX:MaxHeapFreeRatio=100");
+            case OPERATOR -> List.of("-XX:+UseSerialGC");
+        };
     }
 
     /**

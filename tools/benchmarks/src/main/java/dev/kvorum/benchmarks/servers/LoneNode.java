@@ -1,6 +1,7 @@
 package dev.kvorum.benchmarks.servers;
 
 import dev.kvorum.testkit.Shell;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.SocketAddress;
 import java.nio.file.Files;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A cluster of one node that runs as in its container image: with the same JVM flags, under a memory limit, and with
- * jemalloc if this machine has it. It can be started again and again on the same volume.
+ * jemalloc if this machine has it. It has a bucket of each {@link BucketKind}, and can be started again and again on
+ * the same volume.
  */
 public final class LoneNode implements AutoCloseable {
 
@@ -27,7 +29,8 @@ public final class LoneNode implements AutoCloseable {
             "-XX:MaxRAMPercentage=25",
             "-XX:MetaspaceSize=96m",
             "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+UseSerialGC",
+            "-XX:MaxGCPauseMillis=50",
+            "-XX:MaxHeapFreeRatio=100",
             "-XX:+UseCompactObjectHeaders",
             "-XX:+UseTransparentHugePages",
             "-XX:MaxInlineLevel=5",
@@ -62,6 +65,11 @@ public final class LoneNode implements AutoCloseable {
         this.files = OwnProcesses.startAs("kvorum", processes -> processes);
         this.volume = files.directory("node");
         Runtime.getRuntime().addShutdownHook(new Thread(this::close, "bench-cgroup-cleanup"));
+    }
+
+    /** The present value of a metric of the running node. */
+    public long metric(String name) {
+        return admin.sum(1, name);
     }
 
     public Path volume() {
@@ -115,7 +123,11 @@ public final class LoneNode implements AutoCloseable {
                         .filter(seen -> "empty".equals(seen.getString("state")))
                         .isPresent());
         JsonObject node = KvorumCluster.listed(admin.get(0, "node"));
-        admin.found(0, KvorumCluster.document(List.of(node), "quorum").put("factor", 1));
+        var buckets = new JsonArray(
+                Stream.of(BucketKind.values()).map(BucketKind::document).toList());
+        admin.found(
+                0,
+                KvorumCluster.document(List.of(node), "quorum").put("factor", 1).put("buckets", buckets));
     }
 
     /** Stops the node if it runs, and removes its volume and its cgroup. */
