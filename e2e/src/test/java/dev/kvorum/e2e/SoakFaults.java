@@ -13,10 +13,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 
@@ -49,6 +51,7 @@ final class SoakFaults {
     private final SplittableRandom seeds;
     private final List<Kind> due = new ArrayList<>();
     private final Map<String, Integer> killsByPodUid = new HashMap<>();
+    private final Set<String> retiredPodUids = new HashSet<>();
     private String operator;
     private int count;
 
@@ -92,17 +95,26 @@ final class SoakFaults {
         for (JsonNode pod : pods()) {
             assertThat(pod.at("/status/containerStatuses/0/restartCount").asInt())
                     .as("the restarts of %s, with %s", pod.at("/metadata/name"), pod.at("/status/containerStatuses"))
-                    .isLessThanOrEqualTo(killsByPodUid.getOrDefault(uid(pod), 0) + (wasRetired(pod) ? 1 : 0));
+                    .isLessThanOrEqualTo(killsByPodUid.getOrDefault(uid(pod), 0) + (mayBeRetired(pod) ? 1 : 0));
         }
         assertThat(ground.operator()).as("the operator's process").isEqualTo(operator);
     }
 
-    /** A node that has left the ring exits once, if its pod is still there. */
-    private boolean wasRetired(JsonNode pod) {
-        return pod.at("/status/containerStatuses/0/restartCount").asInt() > 0
-                && ground.kubectl("logs", "--previous", pod.at("/metadata/name").asText())
-                        .out()
-                        .contains("the node was retired");
+    /**
+     * A node that was down when it was retired exits once. Its log shows that only until the next restart, and a
+     * scale-down may delete the pod at any moment.
+     */
+    private boolean mayBeRetired(JsonNode pod) {
+        if (pod.at("/status/containerStatuses/0/restartCount").asInt() > killsByPodUid.getOrDefault(uid(pod), 0)) {
+            String log = ground.kubectl(
+                            "logs", "--previous", pod.at("/metadata/name").asText())
+                    .out();
+            if (log.contains("the node was retired")
+                    || !pods().findValuesAsText("uid").contains(uid(pod))) {
+                retiredPodUids.add(uid(pod));
+            }
+        }
+        return retiredPodUids.contains(uid(pod));
     }
 
     private String inject(Kind kind, SplittableRandom random) {
@@ -127,6 +139,7 @@ final class SoakFaults {
     }
 
     private String kill(List<Node> victims) {
+        assertNoCrash();
         for (JsonNode pod : pods()) {
             if (victims.stream()
                     .anyMatch(victim -> victim.name().equals(Node.of(pod).name()))) {

@@ -47,6 +47,9 @@ class StandaloneE2E {
                 assertThat(redis.lpop("jobs")).isEqualTo("a");
             }
             useTheJavaClient(kvorum);
+            assertThat(kvorum.getLogs())
+                    .as("G1, too, can read the class archive")
+                    .doesNotContain("[cds");
         }
     }
 

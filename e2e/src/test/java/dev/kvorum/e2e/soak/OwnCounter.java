@@ -58,7 +58,11 @@ final class OwnCounter implements Application {
             return client.call("EVAL", arguments);
         }
         if (way == 1) {
-            client.call("WATCH", keys);
+            try {
+                client.call("WATCH", keys);
+            } catch (RoamingClient.Unavailable failure) {
+                throw new RoamingClient.Unavailable(String.valueOf(failure.getMessage()), false);
+            }
         }
         return client.multi(keys.stream().map(key -> List.of("INCR", key)).toList());
     }

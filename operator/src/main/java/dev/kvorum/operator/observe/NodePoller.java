@@ -164,8 +164,7 @@ public class NodePoller implements NodeWatch {
                 && report.state() == NodeReport.State.READY
                 && report.isLike(former.report())
                 && Objects.equals(report.id(), former.report().id())
-                && (former.isMoving() || hasSameRing(report, former.report()))
-                && node.newsSeen == node.budget.news()
+                && (former.isMoving() || (hasSameRing(report, former.report()) && node.newsSeen == node.budget.news()))
                 && !node.budget.isOutdated(former);
     }
 

@@ -54,8 +54,8 @@ final class PollBudget {
     }
 
     /**
-     * Counts the changes in the leader's list of members. Each makes all lists outdated, so that a rolling restart is
-     * not judged by lists from before its last step.
+     * Counts the changes in the leader's list of members. Unless shards move, each makes all lists outdated, so that a
+     * rolling restart is not judged by lists from before its last step.
      */
     long news() {
         return news.get();

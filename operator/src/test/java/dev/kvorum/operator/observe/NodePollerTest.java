@@ -156,8 +156,10 @@ class NodePollerTest {
 
         now = now.plusSeconds(1);
         await().until(() -> node.askedForMembers.get() == 2 * 150);
-        node.state = State.DRAINING;
+        node.epoch = 1;
         await().until(() -> woken.size() == 2 * 150);
+        node.state = State.DRAINING;
+        await().until(() -> woken.size() == 3 * 150);
     }
 
     private NodeAnswer answer(Door door) {
@@ -174,6 +176,7 @@ class NodePollerTest {
         private volatile boolean isOld;
         private volatile boolean isMoving;
         private volatile int others;
+        private volatile long epoch;
         private final AtomicInteger askedForMembers = new AtomicInteger();
         private final AtomicInteger askedForProgress = new AtomicInteger();
 
@@ -207,7 +210,7 @@ class NodePollerTest {
                     state,
                     null,
                     null,
-                    0,
+                    epoch,
                     null,
                     "0.1.0",
                     0,

@@ -63,7 +63,9 @@ final class LargeNode implements Callable<Integer> {
     @Option(names = "--max-pause", description = "in milliseconds")
     private int maxPauseMs = 100;
 
-    @Option(names = "--jvm", description = "further JVM flags; given several times, each starts the node once")
+    @Option(
+            names = "--jvm",
+            description = "JVM flags that override the image's; given several times, each starts the node once")
     private List<String> jvms = List.of("");
 
     @Override
@@ -92,8 +94,7 @@ final class LargeNode implements Callable<Integer> {
             throws IOException, InterruptedException, ExecutionException {
         Path log = Files.createTempFile("kvorum-pauses", ".log");
         String options = "-Xlog:safepoint:file=" + log + "::filecount=0 " + flags;
-        try (Servers running =
-                node.start(Map.of("KVORUM_LOOPS", Integer.toString(loops), "JAVA_TOOL_OPTIONS", options))) {
+        try (Servers running = node.start(Map.of("KVORUM_LOOPS", Integer.toString(loops), "_JAVA_OPTIONS", options))) {
             var clients = new Clients(vertx, running.addresses(), running.entrance());
             var strings = new Meter("node", vertx, running, clients.respWithoutFilling());
             var others = new Meter(

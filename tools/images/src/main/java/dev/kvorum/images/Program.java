@@ -95,11 +95,13 @@ enum Program {
     /**
      * For a node, the JVM chooses the garbage collector by the container: G1 with two CPUs and 1,792 MiB or more, and
      * otherwise the serial collector. That is cheaper, but a full collection stops the node for a time that grows with
-     * the heap. G1 would shrink the heap in the full collection at the node's start.
+     * the heap. G1 would shrink the heap in the full collection at the node's start. It gives whole regions to an
+     * array of half a region or more, so with small regions, large values would take up to twice what the budget
+     * counts.
      */
     private List<String> collector() {
         return switch (this) {
-            case KV_NODE -> List.of("-XX:MaxGCPauseMillis=50", "-XX:MaxHeapFreeRatio=100");
+            case KV_NODE -> List.of("-XX:MaxGCPauseMillis=50", "-XX:MaxHeapFreeRatio=100", "-XX:G1HeapRegionSize=8m");
             case OPERATOR -> List.of("-XX:+UseSerialGC");
         };
     }

@@ -24,6 +24,9 @@ public final class LoneNode implements AutoCloseable {
 
     private static final String HOST = "127.8.9.1";
     private static final Duration PATIENCE = Duration.ofSeconds(90);
+    /** The JVM chooses its collector by a cgroup's limit, but not by one that it is only told of. */
+    private static final long LEAST_FOR_G1_BYTES = 1_792L << 20;
+
     private static final List<String> FLAGS = List.of(
             "-XX:InitialRAMPercentage=25",
             "-XX:MaxRAMPercentage=25",
@@ -31,6 +34,7 @@ public final class LoneNode implements AutoCloseable {
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:MaxGCPauseMillis=50",
             "-XX:MaxHeapFreeRatio=100",
+            "-XX:G1HeapRegionSize=8m",
             "-XX:+UseCompactObjectHeaders",
             "-XX:+UseTransparentHugePages",
             "-XX:MaxInlineLevel=5",
@@ -98,6 +102,9 @@ public final class LoneNode implements AutoCloseable {
         java.addFirst(Shell.JAVA);
         if (cgroup == null) {
             java.add("-XX:MaxRAM=" + limitBytes);
+            if (limitBytes < LEAST_FOR_G1_BYTES) {
+                java.add("-XX:+UseSerialGC");
+            }
         }
         java.addAll(List.of("-jar", jar.toString()));
         ProcessBuilder builder = new ProcessBuilder(cgroup == null ? java : cgroup.around(java));
