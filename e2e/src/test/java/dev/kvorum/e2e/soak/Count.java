@@ -1,10 +1,33 @@
 package dev.kvorum.e2e.soak;
 
+import dev.kvorum.e2e.leader.RoamingClient;
+import dev.kvorum.testkit.Pause;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
 /** The values that a counter with one writer may have. */
 final class Count {
 
     private long seen;
     private long unknown;
+
+    /** Checks the new value that the request returns. Returns false if it has none, because it was not carried out. */
+    boolean increment(Supplier<OptionalLong> request) {
+        try {
+            OptionalLong value = request.get();
+            if (value.isPresent()) {
+                onIncremented(value.getAsLong());
+                onSettled();
+            }
+            return value.isPresent();
+        } catch (RoamingClient.Unavailable failure) {
+            if (failure.mayBeApplied) {
+                onUnknown();
+                Pause.of(SoakLoad.REQUEST_TIMEOUT);
+            }
+            throw failure;
+        }
+    }
 
     void onUnknown() {
         unknown++;

@@ -3,8 +3,8 @@ package dev.kvorum.e2e.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.e2e.leader.RoamingClient;
-import dev.kvorum.testkit.Pause;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
@@ -29,18 +29,8 @@ final class Histories implements Application {
 
     @Override
     public boolean step(RoamingClient client, SplittableRandom random) {
-        try {
-            count.onIncremented(Long.parseLong(RoamingClient.text(client.call(
-                    "EVAL", APPEND, "4", "history", "history:list", "history:stream", "history:set", KEPT))));
-            count.onSettled();
-            return true;
-        } catch (RoamingClient.Unavailable failure) {
-            if (failure.mayBeApplied) {
-                count.onUnknown();
-                Pause.of(SoakLoad.REQUEST_TIMEOUT);
-            }
-            throw failure;
-        }
+        return count.increment(() -> OptionalLong.of(Long.parseLong(RoamingClient.text(
+                client.call("EVAL", APPEND, "4", "history", "history:list", "history:stream", "history:set", KEPT)))));
     }
 
     @Override

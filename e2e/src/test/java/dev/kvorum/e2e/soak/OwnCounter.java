@@ -3,10 +3,10 @@ package dev.kvorum.e2e.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.e2e.leader.RoamingClient;
-import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.RedisTalk.Said;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 
 /** Increments one key, or several in a transaction: by MULTI, with WATCH, or by a script. */
@@ -28,21 +28,10 @@ final class OwnCounter implements Application {
 
     @Override
     public boolean step(RoamingClient client, SplittableRandom random) {
-        try {
+        return count.increment(() -> {
             Said reply = increment(client, hasScripts ? random.nextInt(3) : 0);
-            if (RoamingClient.isNull(reply)) {
-                return false;
-            }
-            count.onIncremented(value(reply));
-            count.onSettled();
-            return true;
-        } catch (RoamingClient.Unavailable failure) {
-            if (failure.mayBeApplied) {
-                count.onUnknown();
-                Pause.of(SoakLoad.REQUEST_TIMEOUT);
-            }
-            throw failure;
-        }
+            return RoamingClient.isNull(reply) ? OptionalLong.empty() : OptionalLong.of(value(reply));
+        });
     }
 
     @Override
