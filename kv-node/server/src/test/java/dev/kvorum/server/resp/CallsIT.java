@@ -11,7 +11,6 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.door.FakeUsers;
 import dev.kvorum.server.door.RawSocket;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,12 +59,19 @@ class CallsIT extends RespTalk {
     }
 
     @Test
-    void callsThatWaitForOneKeyShareARequest() {
+    void pipelinedCallsOnOneKeyShareARequest() {
         use(LED);
         assertThat(pipelined("RPUSH l a; RPUSH l b; SCARD l; LPOP l", 1))
                 .startsWith(":1 :2 -WRONGTYPE")
                 .endsWith("$1 a");
-        assertThat(seen).extracting(request -> request.operation().weight()).containsExactly(1, 3);
+        assertThat(seen).extracting(request -> request.operation().weight()).containsExactly(4);
+    }
+
+    @Test
+    void aCallDoesNotWaitForTheRestOfAnIncompleteOne() {
+        use(ONE_SLOT);
+        says("RPUSH l a\r\n*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$3\r\nb", ":1\r\n");
+        says("", ":2\r\n");
     }
 
     @Test
@@ -73,7 +79,7 @@ class CallsIT extends RespTalk {
         use(ONE_SLOT);
         assertThat(pipelined("SET a 1; SET b 2; RENAME b c; GET c; DEL a b c; GET a", 1))
                 .isEqualTo("+OK +OK +OK $1 2 :2 $-1");
-        assertThat(seen).extracting(request -> request.operation().weight()).containsExactly(1, 4, 3, 1);
+        assertThat(seen).extracting(request -> request.operation().weight()).containsExactly(5, 3, 1);
         assertThat(pipelined("GET a; SET a 1; WATCH a; SET a 2; MULTI; EXEC", 1))
                 .endsWith("*-1");
     }
@@ -117,7 +123,7 @@ class CallsIT extends RespTalk {
         assertThat(pipelined("RPUSH l a; RPUSH l b; RPUSH l c", 1)).isEqualTo(":1 :2 :3");
         failPrograms(ClientReply.Failed.unknown(ErrorCode.QUORUM_UNAVAILABLE, "lost"));
         assertThat(pipelined("RPUSH l a; RPUSH l b; RPUSH l c", 1))
-                .isEqualTo(":4" + " -NOQUORUM quorum_unavailable lost".repeat(2));
+                .isEqualTo("-NOQUORUM quorum_unavailable lost ".repeat(3).strip());
     }
 
     @Test
@@ -228,8 +234,10 @@ class CallsIT extends RespTalk {
     }
 
     private void failPrograms(ClientReply.Failed failure) {
-        fixture.run(() -> fixture.requests.failWhen(
-                request -> request.operation() instanceof Operation.Program ? failure : null));
+        fixture.run(() -> fixture.requests.failWhen(request -> {
+            seen.add(request);
+            return request.operation() instanceof Operation.Program ? failure : null;
+        }));
     }
 
     /** The store answers only when all commands are read, which a last one in another bucket shows. */
@@ -238,10 +246,9 @@ class CallsIT extends RespTalk {
         try (RawSocket own = new RawSocket(port)) {
             own.send((commands + "; KV.BUCKET orders TTL end; ").replace("; ", "\r\n"));
             fixture.waitUntilHeld(begunAtOnce + 1);
-            assertThat(Objects.requireNonNull(fixture.requests.last()).key().baseBucket())
-                    .isEqualTo(1);
             fixture.run(fixture.requests::release);
-            seen.removeIf(request -> request.key().baseBucket() == 1);
+            assertThat(seen.removeIf(request -> request.key().baseBucket() == 1))
+                    .isTrue();
             return own.readThrough(":-2\r\n").replace("\r\n", " ").replace(" :-2 ", "");
         }
     }

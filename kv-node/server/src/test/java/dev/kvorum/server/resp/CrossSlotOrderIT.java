@@ -27,7 +27,7 @@ class CrossSlotOrderIT extends RespTalk {
     private static final String PIPELINES = """
             connection | HSET j f v; LPUSH q j; SET a 1; HLEN j | 1 | 1 1 1 1 | :1 :1 +OK :1
             connection | SET a 1; INCR b; INCR b; INCR c | 1 | 1 2 1 | :1 :2 :1
-            connection | SET a 1; INCR b; INCR c; INCR d; INCR e; INCR a | 1 | 1 5 | :1 :2
+            connection | SET a 1; INCR b; INCR c; INCR d; INCR e; INCR a | 1 | 6 | :1 :2
             connection | MSET a 1 b 2; RENAME a c; MULTI; INCR b; INCR c; EXEC; DEL a b c | 1 | 2 7 | *2 :3 :2 :2
             connection | WATCH a b; SET b 1; MULTI; INCR c; EXEC; EXISTS b c | 2 | 1 1 1 3 2 | *-1 :1
             connection | SET a 1; KV.ONCE id DEL a b; DEL a b | 1 | 1 2 2 | :1 :0
@@ -52,8 +52,8 @@ class CrossSlotOrderIT extends RespTalk {
     void keysThatSeveralCommandsNameCountOnce() {
         use(CrossSlot.ORDER_BY_CONNECTION);
         failWhen(_ -> false, DOWN);
-        pipelined("SET a 1" + ("; SUNION" + " b c d e f".repeat(10)).repeat(3), 1);
-        assertThat(weights).containsExactly(1, 150);
+        pipelined("SUNION a b" + ("; SUNION" + " b c d e f".repeat(10)).repeat(3), 1);
+        assertThat(weights).containsExactly(2, 150);
     }
 
     @Test

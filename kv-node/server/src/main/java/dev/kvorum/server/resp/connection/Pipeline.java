@@ -27,6 +27,7 @@ import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -59,6 +60,9 @@ public final class Pipeline {
     private final KeyOrder order = new KeyOrder();
     private final ConnectionOrder acrossKeys = new ConnectionOrder();
     private final OwnWrites writes = new OwnWrites();
+
+    /** Begins the requests that were free to go, but wait for the commands behind them to share their round trip. */
+    private final ArrayDeque<Runnable> atEndOfInput = new ArrayDeque<>(0);
 
     /**
      * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no
@@ -255,10 +259,23 @@ public final class Pipeline {
         if (place != null && !acrossKeys.take(request.key(), place, connection.turnNs())) {
             KeyOrder.Turn alone = turn(request, admitted, sink);
             await(place, Set.of(line), place == Place.FIXED ? joined(request, sink, alone, acrossKeys.last()) : alone);
-        } else if (order.take(line)) {
-            admitted.submit(signed(request), sink);
-        } else {
+        } else if (place == Place.FIXED && connection.readsOn()) {
+            await(place, Set.of(line), joined(request, sink, turn(request, admitted, sink), null));
+            atEndOfInput.add(() -> acrossKeys.pass(Former.ANSWERED));
+        } else if (!order.take(line)) {
             order.await(line, joined(request, sink, turn(request, admitted, sink), order.last(line)));
+        } else if (connection.readsOn()) {
+            order.await(line, joined(request, sink, turn(request, admitted, sink), null));
+            atEndOfInput.add(() -> order.pass(line, Former.ANSWERED));
+        } else {
+            admitted.submit(signed(request), sink);
+        }
+    }
+
+    /** The connection has read as many commands as it can for now. */
+    void onEndOfInput() {
+        while (!atEndOfInput.isEmpty()) {
+            atEndOfInput.remove().run();
         }
     }
 

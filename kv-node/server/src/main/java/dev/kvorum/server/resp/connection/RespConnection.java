@@ -275,6 +275,8 @@ public final class RespConnection {
             inTurn = true;
             more = work();
             inTurn = false;
+            // An immediate answer must count as one after the turn, or a command that waits for it would never run.
+            pipeline.onEndOfInput();
             flush();
         } while (more && !mustHold());
         keepInput();
@@ -299,6 +301,11 @@ public final class RespConnection {
             input.release();
             parser.forget();
         }
+    }
+
+    /** Whether the present command was received together with later ones. */
+    boolean readsOn() {
+        return inTurn && !input.isEmpty();
     }
 
     boolean hasInput() {
