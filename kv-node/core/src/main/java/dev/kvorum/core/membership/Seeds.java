@@ -4,7 +4,9 @@ import dev.kvorum.core.membership.packet.MemberState;
 import dev.kvorum.core.membership.packet.Seed;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,8 +28,10 @@ final class Seeds {
 
     /** Replaces the list of seed nodes. Seeds that remain keep their order, and new ones go to the end. */
     void become(List<Seed> seeds) {
-        order.retainAll(seeds);
-        order.addAll(seeds.stream().filter(seed -> !order.contains(seed)).toList());
+        Set<Seed> added = new LinkedHashSet<>(seeds);
+        order.retainAll(added);
+        order.forEach(added::remove);
+        order.addAll(added);
         next = 0;
     }
 

@@ -46,7 +46,10 @@ final class Tickets {
     private final LaneState here;
     private final LongMap<ClientOperation> operations;
     private final Leading leading;
-    private final List<Issued> byShard = new ArrayList<>();
+
+    /** Null for a shard to which nothing was forwarded, as for all shards of other lanes. */
+    private final List<@Nullable Issued> byShard = new ArrayList<>();
+
     private final BitSet unreleased = new BitSet();
 
     Tickets(LaneState here, LongMap<ClientOperation> operations, Leading leading) {
@@ -76,18 +79,29 @@ final class Tickets {
         issued.term = term;
     }
 
-    /** After a split both halves begin with all open tickets, because either may have their records. */
     private Issued issued(int shard) {
+        followSplits();
+        Issued issued = byShard.get(shard);
+        if (issued == null) {
+            issued = new Issued();
+            byShard.set(shard, issued);
+        }
+        return issued;
+    }
+
+    /** After a split both halves begin with all open tickets, because either may have their records. */
+    private void followSplits() {
         int former = byShard.size();
         for (int added = former; added < here.ring().shards(); added++) {
-            Issued half = new Issued();
-            if (former > 0) {
-                half.numbers.addAll(byShard.get(added % former).numbers);
-                unreleased.set(added, !half.numbers.isEmpty());
+            Issued parent = former == 0 ? null : byShard.get(added % former);
+            Issued half = null;
+            if (parent != null && !parent.numbers.isEmpty()) {
+                half = new Issued();
+                half.numbers.addAll(parent.numbers);
+                unreleased.set(added);
             }
             byShard.add(half);
         }
-        return byShard.get(shard);
     }
 
     private Release release(int shard, Issued issued) {
@@ -104,7 +118,7 @@ final class Tickets {
         if (byShard.isEmpty()) {
             return;
         }
-        issued(0); // follows a split
+        followSplits();
         for (int shard = unreleased.nextSetBit(0); shard >= 0; shard = unreleased.nextSetBit(shard + 1)) {
             Issued issued = issued(shard);
             unreleased.set(shard, !issued.numbers.isEmpty());
