@@ -2,6 +2,7 @@ package dev.kvorum.core.leader;
 
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
@@ -14,8 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. A patched
- * page is published late, so that many changes share its write.
+ * The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. Objects
+ * wait for the next tick, or a client's next write would queue behind their sync. A patched page waits longer, so that
+ * many changes share its write.
  */
 final class Publishing implements Leading.Publisher {
 
@@ -25,6 +27,9 @@ final class Publishing implements Leading.Publisher {
     private static final int PATCHED_MS = 10_000;
 
     private static final int IDLE_MS = 500;
+
+    /** So much is worth a sync of its own, and does not wait for the tick. */
+    private static final int BATCH_BYTES = 16 << 10;
 
     /** A large round is published in portions, or it would fill the links and the committer's queue. */
     private static final int MAX_RUNNING = 1_024;
@@ -77,6 +82,10 @@ final class Publishing implements Leading.Publisher {
     private final Map<Key, Pending> withheld = new LinkedHashMap<>();
 
     private long runningBytes;
+
+    /** What has entered the queue since it was last empty. */
+    private long batchBytes;
+
     private long patchedMs;
     private boolean isPaused;
 
@@ -108,10 +117,33 @@ final class Publishing implements Leading.Publisher {
             former.next = former.next == null ? pending : joined(former.next, pending);
         } else if (!queued.containsKey(key) && (pending.dueAtMs > 0 || patched.has(key))) {
             patched.add(pending, this::joined);
-        } else if (queued.isEmpty() && hasRoom()) {
-            begin(pending);
         } else {
+            // Eviction counts what is stored, and would miss its own deletions if they waited.
+            boolean isCached =
+                    leader.here.table().isLed(key) && leader.here.settings(key).cacheLimit() != null;
+            batchBytes = (queued.isEmpty() ? 0 : batchBytes) + (isCached ? BATCH_BYTES : Rounds.sizeOf(pending.stored));
             queued.merge(key, pending, this::joined);
+            beginQueuedIfUrgent();
+        }
+    }
+
+    /** Without partial rounds, each round would repeat all that waits. */
+    private void beginQueuedIfUrgent() {
+        if (batchBytes >= BATCH_BYTES
+                || isAwaited()
+                || leader.waitsForRoom()
+                || !leader.here.table().has(Feature.PARTIAL_ROUNDS)) {
+            beginQueued();
+        }
+    }
+
+    private boolean isAwaited() {
+        return isPaused || !flushes.isEmpty() || leader.longRuns.isPublishing();
+    }
+
+    private void beginQueued() {
+        while (!queued.isEmpty() && hasRoom()) {
+            begin(queued.pollFirstEntry().getValue());
         }
     }
 
@@ -134,8 +166,8 @@ final class Publishing implements Leading.Publisher {
 
     /** Begins what has waited for room, or for its time. */
     void beginMore() {
-        while (!queued.isEmpty() && hasRoom()) {
-            begin(queued.pollFirstEntry().getValue());
+        if (!queued.isEmpty()) {
+            beginQueuedIfUrgent();
         }
         while (!patched.isEmpty() && hasRoom()) {
             Pending page = duePage();
@@ -150,9 +182,7 @@ final class Publishing implements Leading.Publisher {
     private @Nullable Pending duePage() {
         Pending oldest = patched.oldest();
         boolean mayMakeRoom = running.size() < MAX_RUNNING_WITH_PATCHED;
-        if (isPaused
-                || !flushes.isEmpty()
-                || leader.longRuns.isPublishing()
+        if (isAwaited()
                 || Math.min(oldest.dueAtMs, patchedMs + IDLE_MS) <= leader.here.nowMs()
                 || (mayMakeRoom && leader.rounds.room.hasTooManyPatches())) {
             return oldest;
@@ -273,6 +303,7 @@ final class Publishing implements Leading.Publisher {
         if (!running.isEmpty()) {
             List.copyOf(running.values()).forEach(Publication::onTick);
         }
+        beginQueued();
         beginMore();
         failFlushes(leader.here.nowMs());
     }

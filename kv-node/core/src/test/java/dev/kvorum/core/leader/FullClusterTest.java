@@ -252,6 +252,8 @@ class FullClusterTest {
     }
 
     private static @Nullable ErrorCode run(ThreeLanes nodes, ClientRequest request) {
-        return nodes.reply(nodes.submit(2, request)) instanceof ClientReply.Failed failed ? failed.code() : null;
+        ClientReply reply = nodes.reply(nodes.submit(2, request));
+        nodes.run(10);
+        return reply instanceof ClientReply.Failed failed ? failed.code() : null;
     }
 }

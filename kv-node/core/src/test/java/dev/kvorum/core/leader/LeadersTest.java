@@ -13,6 +13,7 @@ import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -58,6 +59,29 @@ class LeadersTest {
         assertThat(quorum.reply(quorum.submit(0, KEY, INCREMENT)).failure()).isNull();
         assertThat(quorum.count(LeaderMessage.class)).isZero();
         assertThat(quorum.disks).allMatch(disk -> disk.notes.isEmpty());
+    }
+
+    @Test
+    void writesBetweenTwoTicksShareOnePublication() {
+        increment(1, KEY);
+        nodes.run(1_000);
+        nodes.sent.clear();
+        IntStream.range(0, 10).forEach(_ -> increment(1, KEY));
+        assertThat(nodes.count(WriteAck.class)).isZero();
+        nodes.run(10);
+        assertThat(nodes.count(WriteAck.class)).isEqualTo(2);
+        assertThat(nodes.leaders(0).journalBytes()).isZero();
+    }
+
+    @Test
+    void largeWritesArePublishedWithoutATick() {
+        increment(1, KEY);
+        nodes.run(1_000);
+        nodes.sent.clear();
+        for (String name : List.of("{key}a", "{key}b")) {
+            nodes.reply(nodes.submit(1, key(name), new Operation.Append(new byte[9_000])));
+        }
+        assertThat(nodes.count(WriteAck.class)).isEqualTo(4);
     }
 
     @Test
@@ -184,6 +208,7 @@ class LeadersTest {
         assertThat(nodes.reply(nodes.submit(0, KEY, READ)).failure()).isNull();
         refuseObjects(false);
         assertThat(writes).allMatch(write -> nodes.reply(write) instanceof ClientReply.Written);
+        nodes.run(10);
         assertThat(nodes.leaders(0).journalBytes()).isZero();
     }
 

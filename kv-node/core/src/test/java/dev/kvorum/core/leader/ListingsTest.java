@@ -154,6 +154,7 @@ class ListingsTest {
 
     private void letSuccessorMissAKey() {
         exec("SET a 1");
+        nodes.run(10);
         nodes.lost = sent -> sent.to() == 1 && isPublication(sent);
         exec("SET missed 2");
         nodes.run(2_000);

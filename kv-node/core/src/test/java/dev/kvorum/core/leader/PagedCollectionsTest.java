@@ -44,6 +44,7 @@ class PagedCollectionsTest {
         for (int part = 0; part < 3; part++) {
             call("RPUSH key" + (" " + LARGE).repeat(100));
         }
+        nodes.run(10);
         assertThat(pages()).isGreaterThan(300);
     }
 
