@@ -68,6 +68,13 @@ class CallsIT extends RespTalk {
     }
 
     @Test
+    void commandsOnDifferentKeysBeginInTheOrderInWhichTheyWereSent() {
+        use(LED);
+        assertThat(replies("HSET a f v; SET b 1; SADD c 1; RPUSH d 1")).isEqualTo(":1 +OK :1 :1");
+        assertThat(seen).extracting(request -> (char) request.key().bytes()[0]).containsExactly('a', 'b', 'c', 'd');
+    }
+
+    @Test
     void aCallDoesNotWaitForTheRestOfAnIncompleteOne() {
         use(ONE_SLOT);
         says("RPUSH l a\r\n*3\r\n$5\r\nRPUSH\r\n$1\r\nl\r\n$3\r\nb", ":1\r\n");

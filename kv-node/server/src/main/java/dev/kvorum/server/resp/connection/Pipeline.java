@@ -18,6 +18,7 @@ import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.resp.order.ConnectionOrder;
 import dev.kvorum.server.resp.order.ConnectionOrder.Place;
 import dev.kvorum.server.resp.order.Footprint;
+import dev.kvorum.server.resp.order.Gathering;
 import dev.kvorum.server.resp.order.JoinedRequest;
 import dev.kvorum.server.resp.order.KeyOrder;
 import dev.kvorum.server.resp.order.KeyOrder.Former;
@@ -27,7 +28,6 @@ import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -60,9 +60,7 @@ public final class Pipeline {
     private final KeyOrder order = new KeyOrder();
     private final ConnectionOrder acrossKeys = new ConnectionOrder();
     private final OwnWrites writes = new OwnWrites();
-
-    /** Begins the requests that were free to go, but wait for the commands behind them to share their round trip. */
-    private final ArrayDeque<Runnable> atEndOfInput = new ArrayDeque<>(0);
+    final Gathering gathering = new Gathering();
 
     /**
      * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no
@@ -222,6 +220,7 @@ public final class Pipeline {
     }
 
     private void submit(ClientRequest request, @Nullable Place place, ReplySink sink) {
+        gathering.before(request.key(), place);
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         if (place != null && !acrossKeys.take(request.key(), place, connection.turnNs())) {
@@ -253,6 +252,7 @@ public final class Pipeline {
             submit(request, place, sink);
             return;
         }
+        gathering.before(request.key(), place);
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Key line = KeyOrder.lineOf(request.key());
@@ -261,21 +261,16 @@ public final class Pipeline {
             await(place, Set.of(line), place == Place.FIXED ? joined(request, sink, alone, acrossKeys.last()) : alone);
         } else if (place == Place.FIXED && connection.readsOn()) {
             await(place, Set.of(line), joined(request, sink, turn(request, admitted, sink), null));
-            atEndOfInput.add(() -> acrossKeys.pass(Former.ANSWERED));
+            gathering.hold(line, () -> acrossKeys.pass(Former.ANSWERED));
         } else if (!order.take(line)) {
             order.await(line, joined(request, sink, turn(request, admitted, sink), order.last(line)));
-        } else if (connection.readsOn()) {
+        } else if (connection.readsOn()
+                && (KeyOrder.hasOneLine(request.key()) || !request.operation().onlyReads())) {
+            // Any replica of a quorum bucket serves a lone read, but joined ones would need the home.
             order.await(line, joined(request, sink, turn(request, admitted, sink), null));
-            atEndOfInput.add(() -> order.pass(line, Former.ANSWERED));
+            gathering.hold(line, () -> order.pass(line, Former.ANSWERED));
         } else {
             admitted.submit(signed(request), sink);
-        }
-    }
-
-    /** The connection has read as many commands as it can for now. */
-    void onEndOfInput() {
-        while (!atEndOfInput.isEmpty()) {
-            atEndOfInput.remove().run();
         }
     }
 
@@ -353,6 +348,7 @@ public final class Pipeline {
         Set<Key> keys =
                 place == Place.FIXED ? Set.of(request.key()) : fetch == null ? named : fetch.lines(request, named);
         long startNs = connection.turnNs();
+        gathering.before(request.key(), place);
         open += keys.size();
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Key first = KeyOrder.lineOf(request.key());

@@ -1,0 +1,37 @@
+package dev.kvorum.server.resp.order;
+
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.server.resp.order.ConnectionOrder.Place;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds a request back that is free to go, while its connection reads the commands that have arrived with it. They can
+ * then {@linkplain JoinedRequest share} its round trip.
+ */
+public final class Gathering {
+    private @Nullable Key line;
+    private @Nullable Runnable begin;
+
+    /** @param first the line for which the request has queued, as {@link KeyOrder#lineOf} names it */
+    public void hold(Key first, Runnable start) {
+        end();
+        line = first;
+        begin = start;
+    }
+
+    /** Lets the held request go first, unless the next one will queue behind it anyway. */
+    public void before(Key next, @Nullable Place place) {
+        if (begin != null && place != Place.FIXED && !KeyOrder.lineOf(next).equals(line)) {
+            end();
+        }
+    }
+
+    public void end() {
+        Runnable held = begin;
+        if (held != null) {
+            begin = null;
+            line = null;
+            held.run();
+        }
+    }
+}
