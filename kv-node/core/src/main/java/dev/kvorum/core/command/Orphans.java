@@ -69,7 +69,7 @@ public final class Orphans {
     }
 
     /** The names of all other hidden keys are longer. */
-    static boolean isAnchor(Key key) {
+    public static boolean isAnchor(Key key) {
         return key.isHidden() && key.bytes().length == Long.BYTES;
     }
 

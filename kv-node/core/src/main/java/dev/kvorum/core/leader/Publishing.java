@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader;
 
+import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.ring.Feature;
@@ -118,13 +119,17 @@ final class Publishing implements Leading.Publisher {
         } else if (!queued.containsKey(key) && (pending.dueAtMs > 0 || patched.has(key))) {
             patched.add(pending, this::joined);
         } else {
-            // Eviction counts what is stored, and would miss its own deletions if they waited.
-            boolean isCached =
-                    leader.here.table().isLed(key) && leader.here.settings(key).cacheLimit() != null;
-            batchBytes = (queued.isEmpty() ? 0 : batchBytes) + (isCached ? BATCH_BYTES : Rounds.sizeOf(pending.stored));
+            batchBytes =
+                    (queued.isEmpty() ? 0 : batchBytes) + (isUrgent(key) ? BATCH_BYTES : Rounds.sizeOf(pending.stored));
             queued.merge(key, pending, this::joined);
             beginQueuedIfUrgent();
         }
+    }
+
+    /** A staged change holds its lock until its anchor is published, and eviction counts only what is stored. */
+    private boolean isUrgent(Key key) {
+        return Orphans.isAnchor(key)
+                || (leader.here.table().isLed(key) && leader.here.settings(key).cacheLimit() != null);
     }
 
     /** Without partial rounds, each round would repeat all that waits. */

@@ -1,5 +1,6 @@
 package dev.kvorum.server.scan;
 
+import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.link.ScanMessage.Wanted;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
@@ -23,10 +24,13 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Scans the keys of the slots whose home this node is, slot by slot. One dedicated thread runs all scans in turn, so
@@ -57,6 +61,11 @@ public final class HomeScan implements HomeKeys {
     /** How often a scan looks whether a node that has just started knows the cluster's time. */
     private static final int DOUBT_STEP_MS = 20;
 
+    /** {@code INFO} counts up to sixteen databases of one slot in a row, and each flush costs its replicas a sync. */
+    private static final int FLUSH_REUSE_MS = 100;
+
+    private static final int MAX_FLUSH_MS = 500;
+
     private final Vertx vertx;
     private final NodeStorage storage;
     private final NodeView node;
@@ -65,6 +74,8 @@ public final class HomeScan implements HomeKeys {
     private final WorkerExecutor worker;
     private final AtomicInteger waiting = new AtomicInteger();
     private final long seed;
+    private @Nullable SlotRange flushedSlot;
+    private long flushedMs;
 
     public HomeScan(Vertx vertx, NodeStorage storage, NodeView node) {
         this.vertx = vertx;
@@ -136,6 +147,7 @@ public final class HomeScan implements HomeKeys {
         if (keyNumber != Key.baseOf(keyNumber)) {
             // A part of one slot says nothing of the rest, so each of its replicas counts all.
             SlotRange slot = Key.slotsOf(keyNumber);
+            flushUnlessRecent(slot);
             var all = new HomeEntries(HomeEntries.Source.of(storage), isHeld, slot.first(), slot.end());
             return count(all, keyNumber, counted, Long.MAX_VALUE);
         }
@@ -144,6 +156,19 @@ public final class HomeScan implements HomeKeys {
         Scan.Entry unread = entries.peek();
         long read = Math.max(1, slots(isSampled, unread == null ? Slots.COUNT : unread.slot() + 1));
         return new Counted(sample.keys() * slots / read, sample.expiring() * slots / read, sample.meanTtlMs());
+    }
+
+    /** Has the slot's acknowledged writes published. Without a leader, the count goes by what the store has. */
+    private void flushUnlessRecent(SlotRange slot) throws IOException {
+        if (!slot.equals(flushedSlot) || Clock.nowMs() - flushedMs > FLUSH_REUSE_MS) {
+            CompletableFuture<WatchMessage.Answer> flushed = new CompletableFuture<>();
+            node.leaders().ask(new WatchMessage.Flush(slot), flushed::complete);
+            flushed.completeOnTimeout(WatchMessage.Unanswered.UNAVAILABLE, MAX_FLUSH_MS, TimeUnit.MILLISECONDS)
+                    .join();
+            CommitBarrier.await(storage);
+            flushedSlot = slot;
+            flushedMs = Clock.nowMs();
+        }
     }
 
     private static long slots(IntPredicate chosen, int end) {

@@ -53,6 +53,7 @@ class StandaloneIT {
         startUntilReady(standalone("first", "shop"));
         assertThat(ask("MULTI", "SET user:1 ada EX 3600", "RPUSH jobs a b", "EXEC", "EVAL return(7) 2 a b"))
                 .containsExactly("+OK", "+QUEUED", "+QUEUED", "*2 +OK :2", ":7");
+        assertThat(ask("SET counted 1", "INFO keyspace").getLast()).contains("db0:keys=3,");
         assertThat(ask("KV.BUCKET shop", "SET cart full")).containsOnly("+OK");
         databasesWorkBesideClusterClientsAndNumberedBuckets();
         stopAll();
