@@ -81,11 +81,16 @@ public final class Check implements PairSink {
         String policy = memory.line("maxmemory_policy");
         boolean evicts = memory.line("maxmemory").matches("[1-9].*") && !policy.equals("noeviction");
         boolean bucketEvicts = number(bucket.session(0), "maxmemory").orElse(0L) > 0;
+        boolean sparesPermanent = policy.startsWith("volatile");
+        String own = setting(bucket.session(0), "maxmemory-policy").orElse("");
         if (evicts && !bucketEvicts) {
             problem("Redis evicts keys (" + policy + "), but the bucket would grow until its disks are full; give it"
-                    + " maxBytes");
-        } else if (bucketEvicts && !(evicts && policy.startsWith("allkeys"))) {
-            problem("the bucket has maxBytes and evicts any key, which Redis does not (" + policy + ")");
+                    + " maxBytes" + (sparesPermanent ? " and evictionPolicy volatile-lru" : ""));
+        } else if (bucketEvicts && !evicts) {
+            problem("the bucket has maxBytes and evicts keys, which Redis does not; remove maxBytes");
+        } else if (bucketEvicts && sparesPermanent != own.startsWith("volatile")) {
+            problem("Redis evicts keys by " + policy + ", but the bucket by " + own + "; give it evictionPolicy "
+                    + (sparesPermanent ? "volatile-lru" : "allkeys-lru"));
         }
     }
 

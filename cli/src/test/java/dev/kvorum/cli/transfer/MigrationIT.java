@@ -248,6 +248,16 @@ class MigrationIT {
     }
 
     @Test
+    void aCheckComparesWhichKeysAreEvicted() {
+        String[] check = {"import", "--from", REDIS + "/0", "--check", "-b", "cache"};
+        assertThat(run(check).err()).contains("remove maxBytes");
+        send(redis, "CONFIG SET maxmemory 1gb maxmemory-policy allkeys-lfu");
+        assertThat(run(check).err()).contains("give it evictionPolicy allkeys-lru");
+        send(redis, "CONFIG SET maxmemory-policy volatile-ttl");
+        assertThat(run(check).err()).doesNotContain("evict");
+    }
+
+    @Test
     void outsideAWholeRedisBucketFunctionsAreCopiedOnlyOnRequest() {
         redis.ask("FUNCTION", "LOAD", LIBRARY);
         send(redis, "SET late 1 PXAT 999999999999999; SET later 1 PXAT 9999999999999999");

@@ -8,8 +8,10 @@ import dev.kvorum.cli.resp.Words;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -73,6 +75,8 @@ final class Servers {
                         Stream.of("led", "led-copy", "staged").map(BucketSettings::led),
                         Stream.of(
                                 BucketSettings.redis("redis"),
+                                BucketSettings.led("cache")
+                                        .with(crossing.limitedTo(new CacheLimit(1 << 30, EvictionPolicy.VOLATILE_LRU))),
                                 BucketSettings.led("spread").with(crossing.with(CrossSlot.ORDER_BY_CONNECTION))))
                 .flatMap(kind -> kind)
                 .toList();
