@@ -136,7 +136,9 @@ final class Standalone {
                 Commands.inBackground(command, log()).directory(home.state().toFile());
         Map<String, String> settings = builder.environment();
         // The node refuses variables that it does not know, such as KVORUM_USER.
-        settings.keySet().removeIf(name -> name.matches("(KVORUM|KV_NODE)_.*") && !name.equals("KVORUM_BUCKETS"));
+        settings.keySet()
+                .removeIf(
+                        name -> name.matches("(KVORUM|KV_NODE)_.*") && !name.matches("KVORUM_(BUCKETS|SINGLE_SERVER)"));
         settings.put("KVORUM_STANDALONE", "true");
         settings.put("KVORUM_BIND_HOST", HOST);
         settings.put("KVORUM_DATA_DIR", home.state().resolve(NAME).toString());
