@@ -115,7 +115,7 @@ public record DoorConfig(
 
         @Setting(byDefault = "refuse") String whileUsersUnknown,
 
-        @Setting(otherwise = "close in a Redis bucket, and error in any other") @Nullable
+        @Setting(otherwise = "close in a Redis bucket or with crossSlot, and error otherwise") @Nullable
         String respUnknownOutcome) {
 
     private static final int HTTP_IDLE_MS = 600_000;
