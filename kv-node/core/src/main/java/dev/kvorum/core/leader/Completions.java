@@ -211,6 +211,9 @@ final class Completions {
     }
 
     void onTick() {
+        if (bySession.isEmpty()) {
+            return;
+        }
         for (var each = bySession.values().iterator(); each.hasNext(); ) {
             Sender sender = each.next();
             if (sender.isEmpty() || sender.keptUntilMs < leader.here.nowMs()) {

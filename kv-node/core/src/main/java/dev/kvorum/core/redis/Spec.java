@@ -90,6 +90,10 @@ public record Spec(
     }
 
     public List<byte[]> keys(Words words) {
-        return IntStream.of(places.in(words)).mapToObj(words::get).toList();
+        int[] at = places.in(words);
+        // A stream for the one key of most commands would take 4 % of a read's time.
+        return at.length == 1
+                ? List.of(words.get(at[0]))
+                : IntStream.of(at).mapToObj(words::get).toList();
     }
 }
