@@ -157,13 +157,11 @@ public final class StandInGround implements Ground {
 
     @Override
     public String operator() {
-        for (JsonNode process : processes()) {
-            if (process.get("name").asText().contains("operator")
-                    && process.path("pid").asLong() > 0) {
-                return process.path("pid").asText();
-            }
-        }
-        return "";
+        return running("operator").stream()
+                .filter(process -> process.name().equals("operator"))
+                .map(process -> Long.toString(pid(process)))
+                .findFirst()
+                .orElse("");
     }
 
     @Override

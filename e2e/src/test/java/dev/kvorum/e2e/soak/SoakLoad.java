@@ -113,7 +113,9 @@ public final class SoakLoad implements AutoCloseable {
     public void assertRight() {
         List<Throwable> failures = workers.failures();
         if (!failures.isEmpty()) {
-            throw new AssertionError(failures.size() + " answers were wrong or missing", failures.getFirst());
+            var wrong = new AssertionError(failures.size() + " answers were wrong or missing", failures.getFirst());
+            failures.stream().skip(1).forEach(wrong::addSuppressed);
+            throw wrong;
         }
     }
 
