@@ -12,7 +12,7 @@ public final class Gathering {
     private @Nullable Key line;
     private @Nullable Runnable begin;
 
-    /** @param first the line for which the request has queued, as {@link KeyOrder#lineOf} names it */
+    /** Holds the request that has queued for this {@linkplain KeyOrder#lineOf line}. */
     public void hold(Key first, Runnable start) {
         end();
         line = first;
