@@ -166,7 +166,7 @@ public final class Listening {
     void runNext() {
         Runnable command = next;
         if (command != null
-                && connection.owesNothing()
+                && connection.owed.isEmpty()
                 && !connection.pipeline().isStopped()) {
             next = null;
             command.run();

@@ -105,10 +105,6 @@ public final class RespConnection {
         return listening;
     }
 
-    boolean owesNothing() {
-        return owed.isEmpty();
-    }
-
     public Admission admission() {
         return admission;
     }
@@ -489,14 +485,13 @@ public final class RespConnection {
     }
 
     private boolean mustHold() {
-        int most = loop.config().respPipelineDepth();
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
         boolean heldBack = admission.isWaiting() || (!input.isEmpty() && (listening.holds() || pipeline.isHeldBack()));
         return heldBack
                 || turnWait.isOn()
                 || files.isBehind()
                 || pipeline.isFull()
-                || owed.size() >= most
+                || owed.size() >= loop.config().respPipelineDepth()
                 || !output.hasRoom();
     }
 
