@@ -7,6 +7,7 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.ring.Durability;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The writes that were proposed but not decided when their term ended (rule 14). The next leader's news tells whether
@@ -24,14 +25,16 @@ final class Handovers {
     void onStarted(Started news, Audience audience) {
         var achieved = new Achieved(
                 news.replicas(), news.zones(), Durability.FSYNC, news.term().epoch(), Achieved.Repair.NONE_NEEDED);
-        for (Open write : open) {
-            if (write.term.equals(news.adopted())
-                    && news.slots().contains(write.job.call.request().key().slot())) {
-                if (write.job.round <= news.round()) {
-                    write.job.answer(achieved, audience);
-                } else {
-                    write.job.call.routeAnew();
-                }
+        Predicate<Open> isSettled = write -> write.term.equals(news.adopted())
+                && news.slots().contains(write.job.call.request().key().slot());
+        List<Open> settled = open.stream().filter(isSettled).toList();
+        // The news may come again, and must not repeat a write's events and messages.
+        open.removeIf(isSettled);
+        for (Open write : settled) {
+            if (write.job.round <= news.round()) {
+                write.job.answer(achieved, audience);
+            } else {
+                write.job.call.routeAnew();
             }
         }
     }

@@ -59,6 +59,26 @@ class ExpiryEventsTest implements Audience {
     }
 
     @Test
+    void repeatedNewsOfTheNextTermRepeatsNoEvent() {
+        List<Key> keys = write(keys(1, "k"), 300);
+        isSubscribed = true;
+        nodes.run(200);
+        nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted;
+        nodes.run(200);
+        assertThat(events).isEmpty();
+
+        nodes.lost = sent -> {
+            if (sent.to() == 1 && sent.message() instanceof LeaderMessage.Started) {
+                nodes.tell(0, new ReplicationInput.Received(ThreeLanes.id(0), sent.message()));
+            }
+            return false;
+        };
+        nodes.renewEpochs(0);
+        nodes.run(1_000);
+        assertThat(events).isEqualTo(keys);
+    }
+
+    @Test
     void nextLeaderFindsKeysThatItsOwnStoreLacks() {
         isSubscribed = true;
         nodes.run(200);
