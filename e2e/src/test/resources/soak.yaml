@@ -23,7 +23,8 @@ spec:
     mode: Auto
     minReplicas: 3
     maxReplicas: 6
-    targets: {opsPerNode: 90}
+    # Three nodes suffice below 351 requests a second. The usual load is well below that, and a rush well above.
+    targets: {opsPerNode: 130}
     scaleUp: {stabilizationSeconds: 20}
     scaleDown: {stabilizationSeconds: 30}
   # Small caches and a touched heap reach their full size early, so later growth is a leak.
