@@ -24,8 +24,6 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -161,10 +159,7 @@ public final class HomeScan implements HomeKeys {
     /** Has the slot's acknowledged writes published. Without a leader, the count goes by what the store has. */
     private void flushUnlessRecent(SlotRange slot) throws IOException {
         if (!slot.equals(flushedSlot) || Clock.nowMs() - flushedMs > FLUSH_REUSE_MS) {
-            CompletableFuture<WatchMessage.Answer> flushed = new CompletableFuture<>();
-            node.leaders().ask(new WatchMessage.Flush(slot), flushed::complete);
-            flushed.completeOnTimeout(WatchMessage.Unanswered.UNAVAILABLE, MAX_FLUSH_MS, TimeUnit.MILLISECONDS)
-                    .join();
+            LedEntries.ask(node, new WatchMessage.Flush(slot), MAX_FLUSH_MS);
             CommitBarrier.await(storage);
             flushedSlot = slot;
             flushedMs = Clock.nowMs();

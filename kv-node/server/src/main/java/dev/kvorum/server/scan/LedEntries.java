@@ -21,7 +21,9 @@ import java.util.concurrent.TimeUnit;
  */
 final class LedEntries implements HomeEntries.Source {
     private static final int PAGE_BYTES = 1 << 20;
-    private static final int ANSWER_SECONDS = 10;
+
+    /** For a node that stops, whose lanes no longer answer. */
+    private static final int ANSWER_MS = 10_000;
 
     /** A shard has no leader or no majority. */
     static final class Unavailable extends IOException {
@@ -49,7 +51,7 @@ final class LedEntries implements HomeEntries.Source {
             flush(cursor.isEmpty() ? first : shard.end(), end);
         }
         var poll = new WatchMessage.Poll(bucket.within(shard), bookmark, PAGE_BYTES, WatchMessage.Lag.SOME);
-        if (!(ask(poll) instanceof WatchMessage.Changes changes)) {
+        if (!(ask(node, poll, ANSWER_MS) instanceof WatchMessage.Changes changes)) {
             throw new Unavailable(shard.first());
         }
         bookmark = changes.next();
@@ -60,17 +62,16 @@ final class LedEntries implements HomeEntries.Source {
     private void flush(int first, int end) throws IOException {
         Ring ring = Objects.requireNonNull(node.founded()).ring();
         shard = new SlotRange(first, Math.min(end, ring.lastSlot(ring.shardOf(first)) + 1));
-        if (!(ask(new WatchMessage.Flush(shard)) instanceof WatchMessage.Flushed flushed)) {
+        if (!(ask(node, new WatchMessage.Flush(shard), ANSWER_MS) instanceof WatchMessage.Flushed flushed)) {
             throw new Unavailable(first);
         }
         bookmark = Bookmark.at(0).scanningAfter(flushed.time(), 0);
     }
 
-    /** The timeout is for a node that stops, whose lanes no longer answer. */
-    private WatchMessage.Answer ask(WatchMessage.Question question) {
+    static WatchMessage.Answer ask(NodeView node, WatchMessage.Question question, int timeoutMs) {
         CompletableFuture<WatchMessage.Answer> answer = new CompletableFuture<>();
         node.leaders().ask(question, answer::complete);
-        return answer.completeOnTimeout(WatchMessage.Unanswered.UNAVAILABLE, ANSWER_SECONDS, TimeUnit.SECONDS)
+        return answer.completeOnTimeout(WatchMessage.Unanswered.UNAVAILABLE, timeoutMs, TimeUnit.MILLISECONDS)
                 .join();
     }
 

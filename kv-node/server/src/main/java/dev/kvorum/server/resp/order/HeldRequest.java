@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * Holds a request back that is free to go, while its connection reads the commands that have arrived with it. They can
  * then {@linkplain JoinedRequest share} its round trip.
  */
-public final class Gathering {
+public final class HeldRequest {
     private @Nullable Key line;
     private @Nullable Runnable begin;
 
@@ -27,11 +27,11 @@ public final class Gathering {
     }
 
     public void end() {
-        Runnable held = begin;
-        if (held != null) {
+        Runnable start = begin;
+        if (start != null) {
             begin = null;
             line = null;
-            held.run();
+            start.run();
         }
     }
 }
