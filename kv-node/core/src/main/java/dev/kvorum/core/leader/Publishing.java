@@ -87,6 +87,7 @@ final class Publishing implements Leading.Publisher {
     /** What has entered the queue since it was last empty. */
     private long batchBytes;
 
+    private boolean hasUrgent;
     private long patchedMs;
     private boolean isPaused;
 
@@ -119,8 +120,8 @@ final class Publishing implements Leading.Publisher {
         } else if (!queued.containsKey(key) && (pending.dueAtMs > 0 || patched.has(key))) {
             patched.add(pending, this::joined);
         } else {
-            batchBytes =
-                    (queued.isEmpty() ? 0 : batchBytes) + (isUrgent(key) ? BATCH_BYTES : Rounds.sizeOf(pending.stored));
+            batchBytes = (queued.isEmpty() ? 0 : batchBytes) + Rounds.sizeOf(pending.stored);
+            hasUrgent = (hasUrgent && !queued.isEmpty()) || isUrgent(key);
             queued.merge(key, pending, this::joined);
             beginQueuedIfUrgent();
         }
@@ -134,7 +135,8 @@ final class Publishing implements Leading.Publisher {
 
     /** Without partial rounds, each round would repeat all that waits. */
     private void beginQueuedIfUrgent() {
-        if (batchBytes >= BATCH_BYTES
+        if (hasUrgent
+                || batchBytes >= BATCH_BYTES
                 || isAwaited()
                 || leader.waitsForRoom()
                 || !leader.here.table().has(Feature.PARTIAL_ROUNDS)) {

@@ -23,6 +23,10 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CacheLimit;
+import dev.kvorum.core.ring.EvictionPolicy;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.core.version.Hlc;
@@ -82,6 +86,29 @@ class LeadersTest {
             nodes.reply(nodes.submit(1, key(name), new Operation.Append(new byte[9_000])));
         }
         assertThat(nodes.count(WriteAck.class)).isEqualTo(4);
+    }
+
+    @Test
+    void cachesArePublishedWithoutATick() {
+        var limit = new CacheLimit(1 << 20, EvictionPolicy.ALLKEYS_LRU);
+        assertPublishesAtOnce(new ThreeLanes(ThreeLanes.LED.with(BucketTraits.STANDARD.limitedTo(limit))));
+    }
+
+    @Test
+    void writesArePublishedWithoutATickBelowTheLevelOfPartialRounds() {
+        ReplicationInput.RingChanged former = ThreeLanes.ring(BucketSettings.led("default"), 2, 0);
+        former.features().remove(Feature.PARTIAL_ROUNDS);
+        IntStream.range(0, 3).forEach(node -> nodes.tell(node, former));
+        nodes.run(3_000);
+        assertPublishesAtOnce(nodes);
+    }
+
+    private static void assertPublishesAtOnce(ThreeLanes lanes) {
+        lanes.number(lanes.submit(1, KEY, INCREMENT));
+        lanes.run(1_000);
+        lanes.sent.clear();
+        lanes.number(lanes.submit(1, KEY, INCREMENT));
+        assertThat(lanes.count(WriteAck.class)).isEqualTo(2);
     }
 
     @Test
