@@ -82,6 +82,10 @@ class UpStandaloneE2E {
         assertThat(launcher("up", "--standalone").err()).contains("the node exited: ", "KVORUM_BUCKETS");
 
         environment.remove("KVORUM_BUCKETS");
+        environment.put("KVORUM_SINGLE_SERVER", "perhaps");
+        assertThat(launcher("up", "--standalone").err()).contains("the node exited: ", "KVORUM_SINGLE_SERVER");
+
+        environment.remove("KVORUM_SINGLE_SERVER");
         launcher("up", "--standalone").mustSucceed();
         assertThat(launcher("get", "cart", "--bucket", "shop").mustSucceed().out())
                 .contains("full");
