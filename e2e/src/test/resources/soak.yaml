@@ -31,8 +31,9 @@ spec:
   config: {objectCacheBytes: "16777216", blockCacheBytes: "16777216"}
   pod:
     env:
-    - {name: LD_PRELOAD, value: "$LIBRARY"}
-    - {name: JAVA_TOOL_OPTIONS, value: "-XX:+AlwaysPreTouch"}
+    # The image's allocator, and a full collection that leaves no dead space to be counted as live.
+    - {name: LD_PRELOAD, value: "$LIBRARY:libjemalloc.so.2"}
+    - {name: JAVA_TOOL_OPTIONS, value: "-XX:+AlwaysPreTouch -XX:MarkSweepDeadRatio=0"}
   redis: true
   buckets:
   - {name: default}

@@ -11,17 +11,20 @@ import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A cluster of {@code soak.yaml} on the stand-in, with its users. Each zone's first node has a {@link LoopVolume}. */
 final class SoakCluster implements AutoCloseable {
@@ -90,6 +93,21 @@ final class SoakCluster implements AutoCloseable {
         List<Node> found = ground.running(name);
         nodes = found.isEmpty() ? nodes : found;
         return found;
+    }
+
+    /** The id of the oldest backup in the store. Ids begin with their time. */
+    String oldestBackup() {
+        return subdirectories(directoryOf("soak-backups").resolve(name).toFile())
+                .flatMap(SoakCluster::subdirectories)
+                .filter(backup -> new File(backup, "manifest.json").exists())
+                .map(File::getName)
+                .sorted()
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static Stream<File> subdirectories(File directory) {
+        return Stream.of(Objects.requireNonNull(directory.listFiles(File::isDirectory)));
     }
 
     boolean isReady(Node node) {

@@ -52,6 +52,7 @@ class SoakE2E {
 
     private final StandInGround ground = (StandInGround) Grounds.empty();
     private final Path directory = ground.home().resolve("target/soak");
+    private final Path logs = ground.home().resolve(".kvorum/logs");
     private final List<String> findings = new ArrayList<>();
     private final List<Timeline.Span> cycles = new ArrayList<>();
     private final SortedMap<String, String> backupJobs = new TreeMap<>();
@@ -67,20 +68,23 @@ class SoakE2E {
         Files.createDirectories(directory);
         try {
             Ended ended = soak();
+            List<Measure> grown = grownOn(ended.survivor);
             String backup = ended.lastBackup;
             String restore = "restore: {backup: " + backup + ", store: {claimName: soak-backups, prefix: soak}}";
             try (SoakCluster restored = new SoakCluster(ground, "restored", restore)) {
                 ended.load.verify(restored::client);
                 new SoakFaults(ground, restored, timeline, SEED).assertNoCrash();
+                assertThat(SoakRecorder.loggedErrors(logs, restored.name())).isEmpty();
             }
             note("A new cluster was restored from the last backup, " + backup + ", and holds the same.");
-            assertFlat(ended.survivor);
+            assertThat(grown).as("what has grown").isEmpty();
             writePage("passed");
         } catch (IOException | RuntimeException | AssertionError failure) {
             note("Failed: " + failure + (failure.getCause() == null ? "" : ", caused by " + failure.getCause()));
             writePage("failed");
             throw failure;
         } finally {
+            Files.copy(logs.resolve("operator.log"), directory.resolve("operator.txt"));
             System.out.println("The plots are in " + directory.resolve("index.html"));
             ground.kubectl("delete", "pvc/soak-backups", "--wait=false");
         }
@@ -94,7 +98,6 @@ class SoakE2E {
             load.start(cluster.javaClient());
             begunNs = System.nanoTime();
             var faults = new SoakFaults(ground, cluster, timeline, SEED);
-            Path logs = ground.home().resolve(".kvorum/logs");
             Run run;
             try (var recorder = new SoakRecorder(cluster, timeline, throughput, logs, directory)) {
                 run = new Run(cluster, load, faults, recorder);
@@ -102,6 +105,7 @@ class SoakE2E {
                     run.runCycle(60.0 * MINUTES / CYCLES);
                 }
             } finally {
+                note("The autoscaler's last reason: " + cluster.field(".status.autoscaler.reason"));
                 note(faults.count() + " faults and " + 2 * cycles.size() + " resizes have ended.");
                 note("Operations that succeeded: " + load.done());
                 note("Operations that failed, by error: " + load.failed());
@@ -119,6 +123,7 @@ class SoakE2E {
         private final SoakFaults faults;
         private final SoakRecorder recorder;
         private final Node survivor;
+        private String oldestBackup = "";
 
         Run(SoakCluster cluster, SoakLoad load, SoakFaults faults, SoakRecorder recorder) {
             this.cluster = cluster;
@@ -146,6 +151,9 @@ class SoakE2E {
                         .as("the last rehearsal")
                         .isNotEqualTo(rehearsed);
             }
+            String oldest = cluster.oldestBackup();
+            assertThat(oldest).as("the oldest backup, as others expire").isGreaterThan(oldestBackup);
+            oldestBackup = oldest;
             cycles.add(new Timeline.Span(from, timeline.now()));
         }
 
@@ -192,9 +200,6 @@ class SoakE2E {
             load.assertRight();
             load.verify(cluster::client);
             note("No answer was wrong, no connection hung, and the cluster holds all that was acknowledged.");
-            faults.assertNoCrash();
-            assertThat(recorder.loggedErrors()).isEmpty();
-            note("No process crashed, and no node logged an error.");
             ground.declare("KVBackup", "last", "cluster: soak");
             SoakCluster.await(
                     "the last backup has ended",
@@ -205,14 +210,18 @@ class SoakE2E {
             JsonNode status = ground.get("kvbackup/last").path("status");
             assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Completed");
             ground.run("delete", "kvbackup/last");
+            noteBackupJobs();
+            faults.assertNoCrash();
+            assertThat(SoakRecorder.loggedErrors(directory, cluster.name())).isEmpty();
+            note("No process crashed, and no node logged an error.");
             return status.path("backup").asText();
         }
     }
 
-    private void assertFlat(String survivor) {
+    private List<Measure> grownOn(String survivor) {
         if (CYCLES < 3) {
             note("Growth is judged only in runs of 90 minutes or more.");
-            return;
+            return List.of();
         }
         List<Measure> grown = new ArrayList<>();
         for (Measure measure : Measure.RESOURCES) {
@@ -224,7 +233,7 @@ class SoakE2E {
                 grown.add(measure);
             }
         }
-        assertThat(grown).as("what has grown").isEmpty();
+        return grown;
     }
 
     private void note(String finding) {

@@ -64,11 +64,11 @@ final class SoakRecorder implements AutoCloseable {
         }
     }
 
-    /** The lines that any process of a node has logged as errors. */
-    List<String> loggedErrors() throws IOException {
+    /** The lines that a cluster's nodes have logged as errors in this directory. */
+    static List<String> loggedErrors(Path logs, String cluster) throws IOException {
         List<String> errors = new ArrayList<>();
-        for (Path log : Directories.files(directory)) {
-            if (log.toString().endsWith(".log")) {
+        for (Path log : Directories.files(logs)) {
+            if (log.getFileName().toString().startsWith(cluster + "-")) {
                 Files.readAllLines(log, ISO_8859_1).stream()
                         .filter(ERROR.asPredicate())
                         .forEach(line -> errors.add(log.getFileName() + ": " + line));

@@ -83,9 +83,9 @@ class SoakChecksTest {
             timeline.add(Measure.FILES, "spiking", second == 150 ? 1_000 : 50);
         }
         assertThat(timeline.level(Measure.FILES, "leaking", new Timeline.Span(0, 100)))
-                .isEqualTo(90);
+                .isEqualTo(25);
         assertThat(timeline.level(Measure.FILES, "leaking", new Timeline.Span(100, 200)))
-                .isEqualTo(190);
+                .isEqualTo(125);
         assertThat(timeline.level(Measure.FILES, "spiking", new Timeline.Span(100, 200)))
                 .isEqualTo(50);
     }

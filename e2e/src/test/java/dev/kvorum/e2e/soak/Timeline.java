@@ -42,8 +42,8 @@ public final class Timeline {
     }
 
     /**
-     * The 90th percentile of a line. Unlike a mean, it hardly depends on how long the cluster had which size, and
-     * unlike a maximum not on a single fault. The live heap has so few samples that it takes the median.
+     * A percentile of a line, which hardly depends on single faults or on how long the cluster had which size. The
+     * write-ahead logs make the disk a sawtooth with steady peaks, whereas files and threads peak during resizes.
      */
     public synchronized double level(Measure measure, String line, Span span) {
         double[] values = lines(measure).getOrDefault(line, List.of()).stream()
@@ -54,7 +54,13 @@ public final class Timeline {
         if (values.length == 0) {
             throw new AssertionError(line + " has no sample of " + measure + " in " + span);
         }
-        return values[measure == Measure.HEAP ? values.length / 2 : values.length * 9 / 10];
+        int percentile = switch (measure) {
+            case DISK -> 98;
+            case MEMORY -> 90;
+            case FILES, THREADS -> 25;
+            default -> 50;
+        };
+        return values[values.length * percentile / 100];
     }
 
     synchronized SortedMap<String, List<Sample>> lines(Measure measure) {

@@ -26,6 +26,7 @@ import dev.kvorum.e2e.leader.RoamingClient;
 import dev.kvorum.testkit.Pause;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -42,6 +43,10 @@ final class WatchedKeys implements Application {
     /** Longer than any outage that the soak test causes. */
     private static final Duration DELIVERY = Duration.ofSeconds(90);
 
+    /** A failed write may lie in the socket of a paused node for so long, and would then overwrite a later one. */
+    private static final Duration DOUBT = Duration.ofSeconds(30);
+
+    private final Map<Key, Long> doubtfulSinceNs = new HashMap<>();
     private final Map<Key, Long> shown = new ConcurrentHashMap<>();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final Bucket bucket;
@@ -55,7 +60,12 @@ final class WatchedKeys implements Application {
 
     @Override
     public boolean step(RoamingClient unused, SplittableRandom random) {
-        String name = PREFIX + random.nextInt(KEYS);
+        doubtfulSinceNs.values().removeIf(sinceNs -> System.nanoTime() - sinceNs > DOUBT.toNanos());
+        String name = random.ints(0, KEYS)
+                .mapToObj(index -> PREFIX + index)
+                .filter(drawn -> !doubtfulSinceNs.containsKey(Key.of(drawn)))
+                .findFirst()
+                .orElseThrow();
         Key key = Key.of(name);
         long number = ++last;
         write(key, Value.text(Long.toString(number)), random);
@@ -84,6 +94,7 @@ final class WatchedKeys implements Application {
             if (!OF_A_FAULT.contains(failure.code())) {
                 throw failure;
             }
+            doubtfulSinceNs.put(key, System.nanoTime());
             Pause.of(SoakLoad.REQUEST_TIMEOUT);
             throw new RoamingClient.Unavailable(failure.code().name(), failure.outcome() == Outcome.UNKNOWN);
         }
