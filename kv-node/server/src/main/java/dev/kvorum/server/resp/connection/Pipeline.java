@@ -60,7 +60,7 @@ public final class Pipeline {
     private final KeyOrder order = new KeyOrder();
     private final ConnectionOrder acrossKeys = new ConnectionOrder();
     private final OwnWrites writes = new OwnWrites();
-    final HeldRequest held = new HeldRequest();
+    final HeldRequest heldRequest = new HeldRequest();
 
     /**
      * The multi-key command that still has keys to submit, or null. While there is one, the connection begins no
@@ -220,7 +220,7 @@ public final class Pipeline {
     }
 
     private void submit(ClientRequest request, @Nullable Place place, ReplySink sink) {
-        held.before(request.key(), place);
+        heldRequest.before(request.key(), place);
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         if (place != null && !acrossKeys.take(request.key(), place, connection.turnNs())) {
@@ -252,7 +252,7 @@ public final class Pipeline {
             submit(request, place, sink);
             return;
         }
-        held.before(request.key(), place);
+        heldRequest.before(request.key(), place);
         open++;
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Key line = KeyOrder.lineOf(request.key());
@@ -261,14 +261,14 @@ public final class Pipeline {
             await(place, Set.of(line), place == Place.FIXED ? joined(request, sink, alone, acrossKeys.last()) : alone);
         } else if (place == Place.FIXED && connection.readsOn()) {
             await(place, Set.of(line), joined(request, sink, turn(request, admitted, sink), null));
-            held.hold(line, () -> acrossKeys.pass(Former.ANSWERED));
+            heldRequest.hold(line, () -> acrossKeys.pass(Former.ANSWERED));
         } else if (!order.take(line)) {
             order.await(line, joined(request, sink, turn(request, admitted, sink), order.last(line)));
         } else if (connection.readsOn()
                 && (KeyOrder.hasOneLine(request.key()) || !request.operation().onlyReads())) {
             // Any replica of a quorum bucket serves a lone read, but joined ones would need the home.
             order.await(line, joined(request, sink, turn(request, admitted, sink), null));
-            held.hold(line, () -> order.pass(line, Former.ANSWERED));
+            heldRequest.hold(line, () -> order.pass(line, Former.ANSWERED));
         } else {
             admitted.submit(signed(request), sink);
         }
@@ -348,7 +348,7 @@ public final class Pipeline {
         Set<Key> keys =
                 place == Place.FIXED ? Set.of(request.key()) : fetch == null ? named : fetch.lines(request, named);
         long startNs = connection.turnNs();
-        held.before(request.key(), place);
+        heldRequest.before(request.key(), place);
         open += keys.size();
         caller.begin(Gate.bytesOf(request.key().bytes(), request.operation()));
         Key first = KeyOrder.lineOf(request.key());

@@ -272,7 +272,7 @@ public final class RespConnection {
             more = work();
             inTurn = false;
             // An immediate answer must count as one after the turn, or a command that waits for it would never run.
-            pipeline.held.end();
+            pipeline.heldRequest.end();
             flush();
         } while (more && !mustHold());
         keepInput();
