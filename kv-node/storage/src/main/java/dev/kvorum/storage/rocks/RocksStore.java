@@ -17,6 +17,7 @@ import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
+import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
 import org.rocksdb.Range;
 import org.rocksdb.ReadOptions;
@@ -376,17 +377,46 @@ public final class RocksStore implements AutoCloseable {
      * not wait for level 0 to shrink: on a full disk, only the compaction that follows this flush may have room.
      */
     public void flush() throws RocksDBException {
-        try (FlushOptions waiting = new FlushOptions()) {
-            database.flush(waiting.setWaitForFlush(true).setAllowWriteStall(true), List.copyOf(families.values()));
+        flush(List.copyOf(families.values()));
+    }
+
+    private void flush(List<ColumnFamilyHandle> chosen) throws RocksDBException {
+        try (FlushOptions waiting = new FlushOptions();
+                var _ = FlushWatchdog.ofFlush(database, family(Family.DATA))) {
+            database.flush(waiting.setWaitForFlush(true).setAllowWriteStall(true), chosen);
         }
     }
 
     public void compact(SlotRange slots) throws RocksDBException {
-        database.compactRange(
-                family(Family.DATA),
-                StoredKey.firstOf(slots.first()),
-                StoredKey.firstOf(slots.end()),
-                manualCompactions);
+        try (var _ = FlushWatchdog.ofCompaction(database, family(Family.DATA))) {
+            database.compactRange(
+                    family(Family.DATA),
+                    StoredKey.firstOf(slots.first()),
+                    StoredKey.firstOf(slots.end()),
+                    manualCompactions);
+        }
+    }
+
+    /**
+     * Moves table files of objects into the database. Nothing may be written meanwhile.
+     *
+     * <p>Memtables that overlap the files must be flushed first. That is not left to RocksDB, which would lock out the
+     * {@link FlushWatchdog} while it waits.
+     */
+    public void ingest(List<String> files) throws RocksDBException {
+        ColumnFamilyHandle data = family(Family.DATA);
+        try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
+            try {
+                database.ingestExternalFile(
+                        data, files, options.setMoveFiles(true).setAllowBlockingFlush(false));
+            } catch (RocksDBException mayNeedFlush) {
+                if (RocksErrors.code(mayNeedFlush) != Code.InvalidArgument) {
+                    throw mayNeedFlush;
+                }
+                flush(List.of(data));
+                database.ingestExternalFile(data, files, options.setAllowBlockingFlush(true));
+            }
+        }
     }
 
     /** Makes a running {@link #compact}, and every later one, fail with the status Incomplete. No data are lost. */

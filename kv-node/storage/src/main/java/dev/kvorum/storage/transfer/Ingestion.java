@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
-import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
@@ -115,9 +114,8 @@ final class Ingestion {
     }
 
     private Change ingestFiles() throws IOException, RocksDBException {
-        RocksStore store = parts.store();
-        try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
-            store.database().ingestExternalFile(store.family(Family.DATA), files, options.setMoveFiles(true));
+        try {
+            parts.store().ingest(files);
         } catch (RocksDBException failure) {
             if (RocksErrors.isNoSpace(failure)) {
                 // If the manifest is torn, RocksDB takes the next batch only after it has written a new one.
