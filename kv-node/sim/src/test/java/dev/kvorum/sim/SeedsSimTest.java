@@ -48,6 +48,7 @@ class SeedsSimTest {
             SWARM, 10018, the checker of contended transactions began while a frame from the faults held up a link
             SWARM, 13443, the checker missed an expiry in undecided rounds that the next leader adopted together
             SWARM, 9102280, repeated news of a new term made the former leader send the events of a write twice
+            SWARM, 9200096, the checker waited for a raise of the feature level that nobody had asked for
             SWARM, 7383, an increment left on a former home had a later timestamp than those of the next one
             SWARM, 5538, replicas acknowledged an increment that its home had failed to store and had made anew
             SWARM, 20261225518, a sweep missed a tombstone that was on its way to the disk

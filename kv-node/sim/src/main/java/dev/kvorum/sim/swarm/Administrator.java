@@ -66,7 +66,7 @@ final class Administrator {
     /** Sends the commands that must take effect, until they have. */
     private void tend() {
         List<Command> due = new ArrayList<>(finishing ? acceptances() : List.of());
-        if (state().canEnable(Feature.LEADERS) || state().canEnable(Feature.BACKUPS)) {
+        if (needsRaise()) {
             due.add(new Command.RaiseFeatureLevel(world.featureLevel()));
         }
         if (state().isFounded() && state().session().number() <= (finishing ? usedSession : 0)) {
@@ -77,6 +77,16 @@ final class Administrator {
         }
         due.forEach(command -> anyNode().submit(0, 0, command));
         world.schedule().after(due.isEmpty() ? LOOK_US : ASK_AGAIN_US, this::tend);
+    }
+
+    /**
+     * A cluster that was founded above these features is left to its own raise while faults last. That may take an
+     * hour, if a node has restarted and the leader has not seen the whole log.
+     */
+    private boolean needsRaise() {
+        return state().canEnable(Feature.LEADERS)
+                || state().canEnable(Feature.BACKUPS)
+                || (finishing && state().isFounded() && state().featureLevel() < world.featureLevel());
     }
 
     private boolean lacksLeaderBucket() {
