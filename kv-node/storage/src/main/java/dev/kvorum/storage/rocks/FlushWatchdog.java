@@ -8,82 +8,71 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.Status.Code;
 
 /**
- * Requests a flush again that RocksDB has forgotten, while another thread waits for it.
+ * Requests a flush again that RocksDB may have forgotten, while another thread waits for it.
  *
  * <p>If a column family merges several memtables into one file, RocksDB drops a request for a flush that arrives while
  * an earlier flush is syncing the logs (its issue 13280). The caller then waits until writes have filled the next
  * memtables, which on an idle or full node is for ever.
+ *
+ * <p>Nothing shows whether a manual compaction still waits for the flush with which it begins. So the intervals
+ * double, and a long compaction causes only a few needless flushes.
  */
 final class FlushWatchdog implements AutoCloseable {
 
-    private static final Duration PERIOD = Duration.ofMillis(100);
-
     private final RocksDB database;
     private final ColumnFamilyHandle family;
-    private final boolean isForCompaction;
-    private final long errorsBefore;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
-    private final Thread thread =
-            Thread.ofPlatform().name("kvorum-flush-watchdog").daemon(true).unstarted(this::run);
+    private final Thread thread;
     private volatile boolean isClosed;
 
-    private FlushWatchdog(RocksDB database, ColumnFamilyHandle family, boolean isForCompaction)
-            throws RocksDBException {
+    private FlushWatchdog(RocksDB database, ColumnFamilyHandle family, Duration firstInterval) {
         this.database = database;
         this.family = family;
-        this.isForCompaction = isForCompaction;
-        this.errorsBefore = errors();
+        this.thread =
+                Thread.ofPlatform().name("kvorum-flush-watchdog").daemon(true).unstarted(() -> run(firstInterval));
     }
 
-    static FlushWatchdog ofFlush(RocksDB database, ColumnFamilyHandle family) throws RocksDBException {
-        return new FlushWatchdog(database, family, false).started();
+    static FlushWatchdog start(RocksDB database, ColumnFamilyHandle family, Duration firstInterval) {
+        FlushWatchdog watchdog = new FlushWatchdog(database, family, firstInterval);
+        watchdog.thread.start();
+        return watchdog;
     }
 
-    /** Watches the flush with which a manual compaction begins. It leaves memtables alone while a compaction runs. */
-    static FlushWatchdog ofCompaction(RocksDB database, ColumnFamilyHandle family) throws RocksDBException {
-        return new FlushWatchdog(database, family, true).started();
-    }
-
-    private FlushWatchdog started() {
-        thread.start();
-        return this;
-    }
-
-    private void run() {
-        try (FlushOptions options = new FlushOptions()) {
-            LockSupport.parkNanos(this, PERIOD.toNanos());
-            while (!isClosed) {
-                flushIfForgotten(options.setWaitForFlush(false).setAllowWriteStall(true));
-                LockSupport.parkNanos(this, PERIOD.toNanos());
+    private void run(Duration firstInterval) {
+        try {
+            for (Duration interval = firstInterval; isOpenAfter(interval); interval = interval.multipliedBy(2)) {
+                flushIfNobodyDoes();
             }
         } finally {
             ended.complete(null);
         }
     }
 
-    private void flushIfForgotten(FlushOptions options) {
-        try {
-            if (isForgotten()) {
-                database.flush(options, family);
+    private boolean isOpenAfter(Duration interval) {
+        long endNanos = System.nanoTime() + interval.toNanos();
+        while (!isClosed && endNanos - System.nanoTime() > 0) {
+            LockSupport.parkNanos(this, endNanos - System.nanoTime());
+        }
+        return !isClosed;
+    }
+
+    private void flushIfNobodyDoes() {
+        try (FlushOptions options = new FlushOptions()) {
+            if (database.getLongProperty(family, "rocksdb.num-immutable-mem-table") > 0
+                    && database.getLongProperty(family, "rocksdb.mem-table-flush-pending") == 0
+                    && database.getLongProperty("rocksdb.num-running-flushes") == 0) {
+                database.flush(options.setWaitForFlush(false).setAllowWriteStall(true), family);
             }
         } catch (RocksDBException refused) {
-            // Either writes are stopped for the moment, or the database has failed, which the waiting thread is told.
+            if (RocksErrors.code(refused) == Code.IOError) {
+                // No new log could be begun. RocksDB refuses all writes until it is reopened, but does not wake the
+                // waiting thread, which would hold up the reopening.
+                database.cancelAllBackgroundWork(false);
+            }
         }
-    }
-
-    /** A new error ends the wait by itself, and a flush would then disturb RocksDB's recovery. */
-    private boolean isForgotten() throws RocksDBException {
-        return database.getLongProperty(family, "rocksdb.num-immutable-mem-table") > 0
-                && database.getLongProperty(family, "rocksdb.mem-table-flush-pending") == 0
-                && database.getLongProperty("rocksdb.num-running-flushes") == 0
-                && !(isForCompaction && database.getLongProperty("rocksdb.num-running-compactions") > 0)
-                && errors() == errorsBefore;
-    }
-
-    private long errors() throws RocksDBException {
-        return database.getLongProperty("rocksdb.background-errors");
     }
 
     /** Waits for the thread even if interrupted, because the database may be closed next. */

@@ -4,6 +4,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Family;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -47,6 +48,11 @@ public final class RocksStore implements AutoCloseable {
 
     /** Bounds the time for which {@link #isEmpty} holds up the committer, to some tens of milliseconds. */
     private static final int MAX_SKIPPED_KEYS = 200_000;
+
+    /** After these times, the {@link FlushWatchdog} first looks whether the call is stuck. */
+    private static final Duration USUAL_FLUSH = Duration.ofMillis(100);
+
+    private static final Duration USUAL_COMPACTION = Duration.ofSeconds(3);
 
     private final NativeHandles handles = new NativeHandles();
     private final NativeHandles databaseHandles = new NativeHandles();
@@ -382,13 +388,13 @@ public final class RocksStore implements AutoCloseable {
 
     private void flush(List<ColumnFamilyHandle> chosen) throws RocksDBException {
         try (FlushOptions waiting = new FlushOptions();
-                var _ = FlushWatchdog.ofFlush(database, family(Family.DATA))) {
+                var _ = FlushWatchdog.start(database, family(Family.DATA), USUAL_FLUSH)) {
             database.flush(waiting.setWaitForFlush(true).setAllowWriteStall(true), chosen);
         }
     }
 
     public void compact(SlotRange slots) throws RocksDBException {
-        try (var _ = FlushWatchdog.ofCompaction(database, family(Family.DATA))) {
+        try (var _ = FlushWatchdog.start(database, family(Family.DATA), USUAL_COMPACTION)) {
             database.compactRange(
                     family(Family.DATA),
                     StoredKey.firstOf(slots.first()),
