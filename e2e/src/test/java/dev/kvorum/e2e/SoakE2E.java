@@ -15,6 +15,7 @@ import dev.kvorum.e2e.soak.Throughput;
 import dev.kvorum.e2e.soak.Timeline;
 import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.Pause;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ class SoakE2E {
     void faultsAndResizesLoseNothingAndLeakNothing() throws IOException {
         Directories.delete(directory);
         Files.createDirectories(directory);
-        try {
+        try (Closeable _ = this::cleanUp) {
             Ended ended = soak();
             List<Measure> grown = grownOn(ended.survivor);
             String backup = ended.lastBackup;
@@ -83,11 +84,13 @@ class SoakE2E {
             note("Failed: " + failure + (failure.getCause() == null ? "" : ", caused by " + failure.getCause()));
             writePage("failed");
             throw failure;
-        } finally {
-            Files.copy(logs.resolve("operator.log"), directory.resolve("operator.txt"));
-            System.out.println("The plots are in " + directory.resolve("index.html"));
-            ground.kubectl("delete", "pvc/soak-backups", "--wait=false");
         }
+    }
+
+    private void cleanUp() throws IOException {
+        System.out.println("The plots are in " + directory.resolve("index.html"));
+        Files.copy(logs.resolve("operator.log"), directory.resolve("operator.txt"));
+        ground.kubectl("delete", "pvc/soak-backups", "--wait=false");
     }
 
     private Ended soak() throws IOException {
@@ -99,21 +102,23 @@ class SoakE2E {
             begunNs = System.nanoTime();
             var faults = new SoakFaults(ground, cluster, timeline, SEED);
             Run run;
-            try (var recorder = new SoakRecorder(cluster, timeline, throughput, logs, directory)) {
+            try (Closeable _ = () -> noteTotals(cluster, load, faults);
+                    var recorder = new SoakRecorder(cluster, timeline, throughput, logs, directory)) {
                 run = new Run(cluster, load, faults, recorder);
                 for (int cycle = 0; cycle < CYCLES; cycle++) {
                     run.runCycle(60.0 * MINUTES / CYCLES);
                 }
-            } finally {
-                note("The autoscaler's last reason: " + cluster.field(".status.autoscaler.reason"));
-                note(faults.count() + " faults and " + 2 * cycles.size() + " resizes have ended.");
-                note("Operations that succeeded: " + load.done());
-                note("Operations that failed, by error: " + load.failed());
-                note(Collections.frequency(backupJobs.values(), "Completed")
-                        + " scheduled backup jobs have completed.");
             }
             return new Ended(load, cluster.survivor(), run.endUnharmed());
         }
+    }
+
+    private void noteTotals(SoakCluster cluster, SoakLoad load, SoakFaults faults) {
+        note(faults.count() + " faults and " + 2 * cycles.size() + " resizes have ended.");
+        note("Operations that succeeded: " + load.done());
+        note("Operations that failed, by error: " + load.failed());
+        note(Collections.frequency(backupJobs.values(), "Completed") + " scheduled backup jobs have completed.");
+        note("The autoscaler's last reason: " + cluster.field(".status.autoscaler.reason"));
     }
 
     /** What needs the running cluster. */
