@@ -18,30 +18,48 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
  * Repeatedly kills the authority's leader while clients send it commands through the admin API. No acknowledged command
- * may be lost or applied twice, and a new leader must be elected quickly.
+ * may be lost or applied twice, and a new leader must be elected quickly. The commands open operator sessions, which
+ * locks the real operator out, so the test uses a cluster of its own.
  */
+@Order(Grounds.AFTER_DEMO)
 @Needs(Ability.KILL_NODE)
 class AuthorityE2E {
 
+    private static final String CLUSTER = "authority";
     private static final int ROUNDS = Integer.getInteger("kvorum.e2e.rounds", 5);
     private static final Duration READY_LIMIT = Duration.ofSeconds(60);
     private static final long LEADER_LIMIT_MS = 3_000;
     private static final int LOOK_MS = 10;
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
+
+    @BeforeEach
+    void aClusterOfItsOwn() {
+        ground.apply(ground.example(CLUSTER, 3));
+        ground.awaitReady(CLUSTER, Duration.ofMinutes(3));
+    }
+
+    @AfterEach
+    void nothingStays() {
+        ground.run("delete", "kvc", CLUSTER, "--wait=false");
+        ground.run("delete", "pvc,secret", "-l", "kvorum.dev/cluster=" + CLUSTER, "--wait=false");
+    }
 
     @Test
     void aLeaderKilledAgainAndAgainLosesNothingAndDoublesNothing() throws Exception {
         List<Long> gapsMs = new ArrayList<>();
-        try (AdminClient admin = new AdminClient(ground, "demo");
-                CommandLoad load = new CommandLoad(admin, ground.nodes("demo"))) {
+        try (AdminClient admin = new AdminClient(ground, CLUSTER);
+                CommandLoad load = new CommandLoad(admin, ground.nodes(CLUSTER))) {
             for (int round = 0; round < ROUNDS; round++) {
                 gapsMs.add(killLeader(admin));
-                load.ask(ground.nodes("demo"));
+                load.ask(ground.nodes(CLUSTER));
             }
             load.stop();
             judge(admin, load);
@@ -87,7 +105,7 @@ class AuthorityE2E {
      * another node was the leader.
      */
     private long killLeader(AdminClient admin) throws Exception {
-        List<Node> nodes = ground.nodes("demo");
+        List<Node> nodes = ground.nodes(CLUSTER);
         Node leader = Awaitility.await()
                 .atMost(READY_LIMIT)
                 .pollInterval(Duration.ofMillis(LOOK_MS))
@@ -137,7 +155,7 @@ class AuthorityE2E {
         assertThat(load.surprises()).isEmpty();
         load.judge();
         assertSessions(admin, load);
-        for (Node node : ground.nodes("demo")) {
+        for (Node node : ground.nodes(CLUSTER)) {
             Awaitility.await().atMost(READY_LIMIT).untilAsserted(() -> assertBuckets(admin, load, node));
         }
     }
@@ -153,7 +171,7 @@ class AuthorityE2E {
         assertThat(new ArrayList<>(acknowledged.values())).isSorted();
         assertThat(new TreeSet<>(acknowledged.values())).hasSameSizeAs(acknowledged.values());
         long before = acknowledged.values().iterator().next() - 1;
-        Node any = ground.nodes("demo").getFirst();
+        Node any = ground.nodes(CLUSTER).getFirst();
         long next = admin.post(any, "/admin/v1/operator/sessions", "{\"operator\":\"the end\"}")
                 .body()
                 .path("session")
