@@ -8,7 +8,6 @@ import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status.Code;
 
 /**
  * Requests a flush again that RocksDB may have forgotten, while another thread waits for it.
@@ -60,19 +59,35 @@ final class FlushWatchdog implements AutoCloseable {
     }
 
     private void flushIfNobodyDoes() {
-        try (FlushOptions options = new FlushOptions()) {
+        try {
             if (database.getLongProperty(family, "rocksdb.num-immutable-mem-table") > 0
-                    && database.getLongProperty(family, "rocksdb.mem-table-flush-pending") == 0
                     && database.getLongProperty("rocksdb.num-running-flushes") == 0) {
-                database.flush(options.setWaitForFlush(false).setAllowWriteStall(true), family);
+                try {
+                    requestFlushUnlessPending();
+                } finally {
+                    wakeWaitingThreads();
+                }
             }
         } catch (RocksDBException refused) {
-            if (RocksErrors.code(refused) == Code.IOError) {
-                // No new log could be begun. RocksDB refuses all writes until it is reopened, but does not wake the
-                // waiting thread, which would hold up the reopening.
-                database.cancelAllBackgroundWork(false);
+            // Either writes are stopped for the moment, or the database has failed, which the waiting thread is told.
+        }
+    }
+
+    private void requestFlushUnlessPending() throws RocksDBException {
+        if (database.getLongProperty(family, "rocksdb.mem-table-flush-pending") == 0) {
+            try (FlushOptions options = new FlushOptions()) {
+                database.flush(options.setWaitForFlush(false).setAllowWriteStall(true), family);
             }
         }
+    }
+
+    /**
+     * If anybody fails to begin a new log, RocksDB flushes nothing until it is reopened. But it does not wake the
+     * waiting thread, which would hold up the reopening. Enabling deletions makes that thread look for errors again.
+     */
+    private void wakeWaitingThreads() throws RocksDBException {
+        database.disableFileDeletions();
+        database.enableFileDeletions();
     }
 
     /** Waits for the thread even if interrupted, because the database may be closed next. */

@@ -1,14 +1,20 @@
 package dev.kvorum.storage.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.testkit.Pause;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -16,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.FileOperationInfo;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
@@ -24,6 +31,7 @@ import org.rocksdb.SstFileWriter;
 class FlushWatchdogIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration POLL = Duration.ofMillis(1);
     private static final byte[] KEY = StoredKey.of(7, 1, new byte[] {1});
 
     private final Path directory;
@@ -50,17 +58,72 @@ class FlushWatchdogIT {
         });
     }
 
+    @Test
+    void aCallFailsIfTheRepeatedRequestCannotBeginALog() throws Exception {
+        behindAutomaticFlush(FlushWatchdogIT::flushUnwatched, (store, result) -> {
+            write(store);
+            blockNewLogs();
+            assertFailsOnceWatched(store, result);
+        });
+    }
+
+    @Test
+    void aCallFailsIfAWriteCouldNotBeginALogMeanwhile() throws Exception {
+        behindAutomaticFlush(FlushWatchdogIT::flushUnwatched, (store, result) -> {
+            Pause.until(
+                    "the automatic flush has ended", LIMIT, POLL, () -> property(store, "num-running-flushes") == 0);
+            List<Path> blocked = blockNewLogs();
+            assertThatThrownBy(() -> {
+                        while (!result.isDone()) {
+                            write(store);
+                        }
+                    })
+                    .hasMessageContaining(".log");
+            for (Path log : blocked) {
+                Files.deleteIfExists(log);
+            }
+            assertFailsOnceWatched(store, result);
+        });
+    }
+
     private interface Call {
         void on(RocksStore store) throws RocksDBException;
     }
 
+    /** Runs once the call's request is dropped. The result is the number of memtables that the call left unflushed. */
+    private interface Sequel {
+        void with(RocksStore store, Future<Long> result) throws Exception;
+    }
+
     private void assertEndsBehindAutomaticFlush(Call call) throws Exception {
+        behindAutomaticFlush(
+                call, (_, result) -> assertThat(result).succeedsWithin(LIMIT).isEqualTo(0L));
+    }
+
+    private static void flushUnwatched(RocksStore store) throws RocksDBException {
+        try (FlushOptions options = new FlushOptions()) {
+            store.database().flush(options.setAllowWriteStall(true), store.family(Family.DATA));
+        }
+    }
+
+    private static void assertFailsOnceWatched(RocksStore store, Future<Long> result) {
+        try (var _ = FlushWatchdog.start(store.database(), store.family(Family.DATA), POLL)) {
+            assertThat(result)
+                    .failsWithin(LIMIT)
+                    .withThrowableOfType(ExecutionException.class)
+                    .havingCause()
+                    .isInstanceOf(RocksDBException.class)
+                    .withMessageContaining(".log");
+        }
+    }
+
+    private void behindAutomaticFlush(Call call, Sequel sequel) throws Exception {
         var options = new RocksOptions(StorageConfig.Memory.DEFAULT, LogReplay.VERIFIED, FileSizes.LARGEST);
         try (SlowSync sync = new SlowSync()) {
             options.database().setListeners(List.of(sync));
             try (RocksStore store = RocksStore.create(directory.resolve("store"), options)) {
                 while (property(store, "mem-table-flush-pending") == 0) {
-                    store.database().put(store.family(Family.DATA), KEY, new byte[100_000]);
+                    write(store);
                 }
                 assertThat(sync.begun).succeedsWithin(LIMIT);
                 long waiting = property(store, "num-immutable-mem-table");
@@ -73,11 +136,10 @@ class FlushWatchdogIT {
                     Pause.until(
                             "the call has requested its flush",
                             LIMIT,
-                            Duration.ofMillis(1),
+                            POLL,
                             () -> property(store, "num-immutable-mem-table") > waiting);
                     sync.released.complete(null);
-
-                    assertThat(result).succeedsWithin(LIMIT).isEqualTo(0L);
+                    sequel.with(store, result);
                 } finally {
                     sync.released.complete(null);
                     store.database().cancelAllBackgroundWork(false);
@@ -85,6 +147,22 @@ class FlushWatchdogIT {
                 }
             }
         }
+    }
+
+    private static void write(RocksStore store) throws RocksDBException {
+        store.database().put(store.family(Family.DATA), KEY, new byte[100_000]);
+    }
+
+    /** Takes the names of the next logs, so that creating one fails as on a full disk. */
+    private List<Path> blockNewLogs() throws IOException {
+        List<Path> blocked = new ArrayList<>();
+        for (int number = 1; number < 100; number++) {
+            Path log = directory.resolve("store").resolve("%06d.log".formatted(number));
+            if (!Files.exists(log)) {
+                blocked.add(Files.createDirectory(log));
+            }
+        }
+        return blocked;
     }
 
     private static long property(RocksStore store, String name) {
