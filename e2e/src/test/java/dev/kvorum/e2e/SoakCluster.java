@@ -62,6 +62,10 @@ final class SoakCluster implements AutoCloseable {
         jobs = user("jobs");
         admin = AdminClient.overTls(ground, name);
         nodes = ground.running(name);
+        if (!Files.readString(Path.of("/proc", nodes.getFirst().process(), "maps"))
+                .contains("libjemalloc")) {
+            throw new IllegalStateException("install jemalloc, without which memory grows otherwise than in the image");
+        }
         // The client finds the nodes in the stand-in's hosts file. A name that has left it is asked of nobody.
         vertx = Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(new AddressResolverOptions()
