@@ -138,6 +138,8 @@ class FlushWatchdogIT {
                             LIMIT,
                             POLL,
                             () -> property(store, "num-immutable-mem-table") > waiting);
+                    // The count rises just before the request. A write waits until the request is made.
+                    store.database().put(store.family(Family.META), KEY, KEY);
                     sync.released.complete(null);
                     sequel.with(store, result);
                 } finally {
