@@ -96,6 +96,7 @@ final class OpenLoad implements AutoCloseable {
         if (!entry.writer.tryAcquire()) {
             return;
         }
+        boolean wereDisksFull = areDisksFull;
         try {
             long value = entry.tried + 1;
             entry.tried = value;
@@ -106,7 +107,11 @@ final class OpenLoad implements AutoCloseable {
             succeeded.increment();
         } catch (IOException failed) {
             entry.open.add(entry.tried);
-            failed("SET " + prefix + key, failed);
+            if ((wereDisksFull || areDisksFull) && isRefusalOfFullDisk(failed.getCause())) {
+                refused.increment();
+            } else {
+                failed("SET " + prefix + key, failed);
+            }
         } finally {
             entry.writer.release();
         }
@@ -130,10 +135,6 @@ final class OpenLoad implements AutoCloseable {
     }
 
     private void failed(String operation, IOException why) {
-        if (areDisksFull && operation.startsWith("SET") && isRefusalOfFullDisk(why.getCause())) {
-            refused.increment();
-            return;
-        }
         failedTwice.increment();
         if (failures.size() < MAX_FAILURES_KEPT) {
             failures.add(operation + ": " + why.getMessage());
@@ -145,7 +146,10 @@ final class OpenLoad implements AutoCloseable {
                 && String.valueOf(why.getMessage()).startsWith("READONLY");
     }
 
-    /** Until {@link #expectRoom}, a write that is refused for a full disk counts as {@link #refused}, not as failed. */
+    /**
+     * A write that begins before {@link #expectRoom} and is refused for a full disk counts as {@link #refused}, not as
+     * failed. Its retry may come later, because nodes take a peer for full for half a second after its last refusal.
+     */
     void expectFullDisks() {
         areDisksFull = true;
     }
