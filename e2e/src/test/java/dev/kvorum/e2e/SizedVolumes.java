@@ -29,6 +29,8 @@ final class SizedVolumes implements AutoCloseable {
         for (String zone : List.of("zone-a", "zone-b", "zone-c")) {
             String claim = "data-" + cluster + "-" + zone + "-0";
             String host = hosts.inZone(zone).getFirst();
+            // For another host, the scheduler would have a new volume made if the claim is not bound yet.
+            hosts.inZone(zone).stream().skip(1).forEach(hosts::cordon);
             hosts.mount(host, path(claim), bytes(size));
             ground.apply("""
             apiVersion: v1
