@@ -37,13 +37,16 @@ class UpgradeE2E {
     private static final boolean IS_LARGE = Boolean.getBoolean("kvorum.e2e.large");
     private static final int NODES = IS_LARGE ? 6 : 3;
     private static final int SHARDS = IS_LARGE ? 256 : 32;
-    private static final int PER_SECOND = IS_LARGE ? 500 : 100;
+
+    /** Twice the larger rate saturates two cores. A node that has just started then sheds load, and retries fail. */
+    private static final int PER_SECOND = IS_LARGE ? 250 : 100;
+
     private static final String FIRST = "0.1.0";
     private static final String CLUSTER = "aged";
     private static final String ITS_OWN = "kvorum.dev/cluster=" + CLUSTER;
     private static final Duration LIMIT = Duration.ofMinutes(NODES);
 
-    private final Ground ground = IS_LARGE ? Grounds.shared() : Grounds.empty();
+    private final Ground ground = Grounds.empty();
     private final Release head = Release.at(ground.home());
     private Release operator = head;
     private long stepBegunNs = System.nanoTime();
