@@ -28,10 +28,16 @@ public final class FakeKeys implements HomeKeys {
 
     private final AtomicInteger fullCounts = new AtomicInteger();
     private volatile List<String> keys = List.of();
+    private volatile boolean isDisputed;
     private volatile @Nullable Failed failure;
 
     public void become(List<String> now) {
         keys = now;
+    }
+
+    /** From now on, only some replicas list the keys of the cluster. */
+    public void dispute() {
+        isDisputed = true;
     }
 
     public void failWith(Failed failed) {
@@ -65,7 +71,7 @@ public final class FakeKeys implements HomeKeys {
                 .toList();
         return Future.succeededFuture(
                 failed == null
-                        ? new Listing.Found(rest, List.of(), ScanPosition.before(Slots.COUNT))
+                        ? new Listing.Found(rest, isDisputed ? rest : List.of(), ScanPosition.before(Slots.COUNT))
                         : new Listing.Unavailable(failed));
     }
 

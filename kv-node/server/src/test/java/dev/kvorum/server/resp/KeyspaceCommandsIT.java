@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeyspaceCommandsIT extends RespTalk {
@@ -56,6 +59,47 @@ class KeyspaceCommandsIT extends RespTalk {
         fixture.run(() -> fixture.requests.failWhen(request -> request.key().bytes()[0] == 'a' ? overloaded : null));
         says("FLUSHDB", "-ERR overloaded because\r\n");
         says("EXISTS b", ":0\r\n");
+    }
+
+    @Test
+    void flushesThatArriveDuringAnotherShareOneWalkAfterIt() {
+        // The fake goes on listing deleted keys, so each walk costs two deletions.
+        fixture.node.keys().become(List.of("a", "b"));
+        List<Operation> operations = recordOperations();
+        fixture.run(fixture.requests::hold);
+        List<RawSocket> clients =
+                Stream.generate(() -> new RawSocket(port)).limit(4).toList();
+        try {
+            // The loop reads both commands at once, so after the first reply it has the flush too.
+            clients.forEach(
+                    client -> assertThat(client.send("PING\r\nFLUSHDB\r\n").readThrough("\r\n"))
+                            .isEqualTo("+PONG\r\n"));
+            fixture.waitUntilHeld(2);
+            fixture.run(fixture.requests::release);
+            assertThat(clients).map(client -> client.readThrough("\r\n")).containsOnly("+OK\r\n");
+        } finally {
+            clients.forEach(RawSocket::close);
+        }
+        assertThat(operations).hasSize(4).hasOnlyElementsOfType(Operation.Delete.class);
+    }
+
+    @Test
+    void aFlushDeletesAKeyThatOnlySomeReplicasListEvenIfAReadMissesIt() {
+        fixture.node.keys().become(List.of("a"));
+        fixture.node.keys().dispute();
+        says("KEYS *", "*0\r\n");
+        List<Operation> operations = recordOperations();
+        says("FLUSHDB", "+OK\r\n");
+        assertThat(operations).singleElement().isInstanceOf(Operation.Delete.class);
+    }
+
+    private List<Operation> recordOperations() {
+        List<Operation> operations = new CopyOnWriteArrayList<>();
+        fixture.run(() -> fixture.requests.failWhen(request -> {
+            operations.add(request.operation());
+            return null;
+        }));
+        return operations;
     }
 
     @Test

@@ -156,7 +156,11 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                 .recover(failure -> begun.get() > 0 ? afterDeletions(failure) : Future.failedFuture(failure));
     }
 
-    /** Lists the next page while it deletes one. It ends only when no deletion is under way, even after a failure. */
+    /**
+     * Lists the next page while it deletes one. It ends only when no deletion is under way, even after a failure.
+     * Disputed keys are deleted unread, because a read could miss a value that only one replica has. So a key is
+     * deleted again while a replica lags behind its deletion.
+     */
     private Future<Void> clear(Walk walk, AtomicLong begun) {
         var deleted = new AtomicReference<Future<Void>>(Future.succeededFuture());
         Function<Found, Future<Boolean>> deleting = found -> deleted.get().map(_ -> {
