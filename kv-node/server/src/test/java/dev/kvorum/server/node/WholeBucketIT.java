@@ -52,6 +52,7 @@ class WholeBucketIT extends OnRealNodes {
         aLimitMakesTheBucketACache();
         int slot = Slots.slotOf("redis".getBytes(UTF_8));
         assertThat(ask(0, "redis", "CLUSTER INFO")).contains("kvorum_slot_redis:" + slot, "kvorum_slot_:" + slot);
+        flushesAtOnceDeleteEachKeyOnce();
     }
 
     private void commandsKeepTheirPlaceInAPipeline(String bucket) {
@@ -183,7 +184,7 @@ class WholeBucketIT extends OnRealNodes {
                         reply -> assertThat(reply).startsWith("+PONG"));
     }
 
-    private void listingsSpanPages() {
+    private List<String> setManyKeys() {
         List<String> keys = IntStream.range(0, 1_200)
                 .mapToObj(number -> "k" + number)
                 .sorted()
@@ -192,6 +193,11 @@ class WholeBucketIT extends OnRealNodes {
             assertThat(ask(0, "redis", "MSET " + String.join(" v ", half) + " v"))
                     .containsExactly("+OK");
         }
+        return keys;
+    }
+
+    private void listingsSpanPages() {
+        List<String> keys = setManyKeys();
         IntStream.range(0, 3)
                 .forEach(node -> assertThat(ask(node, "redis", "DBSIZE")).containsExactly(":1200"));
         assertThat(ask(1, "redis", "KEYS *").stream().skip(1)).isEqualTo(keys);
@@ -251,12 +257,28 @@ class WholeBucketIT extends OnRealNodes {
                 .containsExactly(":20", "*4", "maxmemory", "1048576", "maxmemory-policy", "allkeys-lru");
     }
 
+    /** A flush deletes again what a lagging replica still lists. With one node stopped, the others cannot lag. */
+    private void flushesAtOnceDeleteEachKeyOnce() throws Exception {
+        nodes.stop(2);
+        LoopbackNodes.awaitTrue(
+                "the slot has a leader", () -> ask(1, "redis", "DBSIZE").equals(List.of(":20")));
+        assertThat(ask(1, "redis", "FLUSHDB")).containsExactly("+OK");
+        int keys = setManyKeys().size();
+        long before = deletions(1);
+        eachOfSeveralFlushesLeavesNoKey();
+        assertThat(deletions(1) - before).isEqualTo(keys);
+    }
+
     private void eachOfSeveralFlushesLeavesNoKey() {
         List<CompletableFuture<List<String>>> flushes = Stream.generate(() -> CompletableFuture.supplyAsync(
                         () -> ask(1, "redis", "FLUSHALL", "DBSIZE"), Thread::startVirtualThread))
                 .limit(4)
                 .toList();
         assertThat(flushes).map(CompletableFuture::join).containsOnly(List.of("+OK", ":0"));
+    }
+
+    private long deletions(int node) {
+        return admin.metric(node, "kvorum_requests_total\\{protocol=\"resp\",operation=\"delete\".*");
     }
 
     /** Sends the commands at once. Returns the lines of the replies, without the lengths of strings. */
