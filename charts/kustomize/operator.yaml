@@ -8,7 +8,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 spec:
@@ -53,7 +53,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 spec:
@@ -73,7 +73,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 automountServiceAccountToken: false
@@ -85,7 +85,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 rules:
@@ -148,7 +148,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 roleRef:
@@ -168,7 +168,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 rules:
@@ -188,7 +188,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 roleRef:
@@ -208,7 +208,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 spec:
@@ -227,7 +227,7 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
 spec:
@@ -272,7 +272,7 @@ spec:
                   app.kubernetes.io/instance: kvorum-operator
       containers:
       - name: operator
-        image: kvorum/operator:0.3.0
+        image: kvorum/operator:0.4.0
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME
@@ -280,7 +280,7 @@ spec:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: KVORUM_OPERATOR_NODE_IMAGE
-          value: kvorum/kv-node:0.3.0
+          value: kvorum/kv-node:0.4.0
         - name: KVORUM_OPERATOR_LEADER_ELECTION
           value: "true"
         - name: KVORUM_OPERATOR_LEASE_NAME

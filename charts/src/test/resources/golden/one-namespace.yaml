@@ -8,11 +8,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.3.0
+    helm.sh/chart: kvorum-operator-0.4.0
 automountServiceAccountToken: false
 ---
 # Source: kvorum-operator/templates/rbac.yaml
@@ -24,11 +24,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.3.0
+    helm.sh/chart: kvorum-operator-0.4.0
 rules:
 - apiGroups: [kvorum.dev]
   resources: [kvclusters, kvusers, kvrestores]
@@ -86,11 +86,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.3.0
+    helm.sh/chart: kvorum-operator-0.4.0
 rules:
 - apiGroups: [kvorum.dev]
   resources: [kvclusters, kvusers, kvrestores]
@@ -148,11 +148,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.3.0
+    helm.sh/chart: kvorum-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -171,11 +171,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.3.0
+    helm.sh/chart: kvorum-operator-0.4.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -194,11 +194,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.3.0
+    helm.sh/chart: kvorum-operator-0.4.0
 spec:
   type: ClusterIP
   selector:
@@ -216,11 +216,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.3.0"
+    app.kubernetes.io/version: "0.4.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.3.0
+    helm.sh/chart: kvorum-operator-0.4.0
 spec:
   replicas: 1
   revisionHistoryLimit: 3
@@ -262,7 +262,7 @@ spec:
                   app.kubernetes.io/instance: kvorum-operator
       containers:
       - name: operator
-        image: kvorum/operator:0.3.0
+        image: kvorum/operator:0.4.0
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME
@@ -270,7 +270,7 @@ spec:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: KVORUM_OPERATOR_NODE_IMAGE
-          value: kvorum/kv-node:0.3.0
+          value: kvorum/kv-node:0.4.0
         - name: KVORUM_OPERATOR_NAMESPACES
           value: "orders,carts"
         - name: KVORUM_OPERATOR_LEADER_ELECTION
