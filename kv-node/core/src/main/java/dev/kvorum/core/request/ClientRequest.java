@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param id by which the home recognises a repeated write; null when the client sent none. Reads ignore it
  * @param explain whether the client wants to know how the request was carried out
  * @param connection tells apart the connections whose programs share a home's time; 0 if it is not known
+ * @param isJoined whether it is {@link #joined}
  */
 public record ClientRequest(
         Key key,
@@ -23,32 +24,57 @@ public record ClientRequest(
         int timeoutMs,
         @Nullable RequestId id,
         boolean explain,
-        int connection) {
+        int connection,
+        boolean isJoined) {
 
     public ClientRequest(
             Key key, Operation operation, Levels levels, @Nullable Version context, long contextHlc, int timeoutMs) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0);
+        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0, false);
+    }
+
+    public ClientRequest(
+            Key key,
+            Operation operation,
+            Levels levels,
+            @Nullable Version context,
+            long contextHlc,
+            int timeoutMs,
+            @Nullable RequestId id,
+            boolean explain,
+            int connection) {
+        this(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, false);
     }
 
     public ClientRequest withOperation(Operation other) {
-        return new ClientRequest(key, other, levels, context, contextHlc, timeoutMs, id, explain, connection);
+        return new ClientRequest(key, other, levels, context, contextHlc, timeoutMs, id, explain, connection, isJoined);
     }
 
     public ClientRequest withId(@Nullable RequestId given) {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection);
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection, isJoined);
     }
 
     public ClientRequest from(int sender) {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender);
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender, isJoined);
+    }
+
+    /**
+     * Marks a program of commands that can also run one by one. If it writes and its reply is large, it is refused
+     * with {@link ErrorCode#VALUE_TOO_LARGE}, so that the outcome of a write never depends on a read beside it.
+     */
+    public ClientRequest joined() {
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, true);
     }
 
     public ClientRequest explained() {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, true, connection);
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, timeoutMs, id, true, connection, isJoined);
     }
 
     /** A copy of this request with {@code leftMs} as its remaining timeout. */
     public ClientRequest withTimeoutMs(int leftMs) {
-        return new ClientRequest(key, operation, levels, context, contextHlc, leftMs, id, explain, connection);
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, leftMs, id, explain, connection, isJoined);
     }
 
     /** Whether this is a read whose reply depends only on its key and levels, and so can serve other such reads. */

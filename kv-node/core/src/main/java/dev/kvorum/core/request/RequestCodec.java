@@ -149,7 +149,8 @@ public final class RequestCodec {
         int connection = tag == CONNECTION ? in.getInt() : 0;
         tag = tag == CONNECTION ? in.getByte() : tag;
         Operation operation = tag == PROGRAM ? readProgram(in) : readOperation(tag, in);
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection);
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, false);
     }
 
     private static Operation.Program readProgram(WireReader in) {

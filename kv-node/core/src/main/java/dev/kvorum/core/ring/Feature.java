@@ -72,10 +72,12 @@ public enum Feature {
     /** Buckets whose transactions span slots, and backups that close all shards for them. */
     CROSS_SLOT(16),
     /** One entry of the authority's log may carry the reports of many nodes. */
-    GATHERED_REPORTS(17);
+    GATHERED_REPORTS(17),
+    /** A write is applied only if the client's node has memory for its reply, and the journal for its record. */
+    REPLY_ROOM(18);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 17;
+    public static final int KNOWN_LEVEL = 18;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;
