@@ -1,6 +1,7 @@
 package dev.kvorum.lua;
 
 import dev.kvorum.core.redis.LimitPassed;
+import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.ScriptEngine.Caller;
 import dev.kvorum.core.redis.ScriptLimits;
 import java.lang.foreign.MemorySegment;
@@ -60,6 +61,7 @@ final class Meter {
     private long timedSinceNs;
     private long lastProcessorNs;
     private long sampledNs;
+    private long cutShortAt = Long.MAX_VALUE;
 
     Meter(long state, long instructionNs) {
         this.state = state;
@@ -86,8 +88,8 @@ final class Meter {
         grownBytes = 0;
         sampledNs = 0;
         stopped = null;
-        countAgain();
         startClock();
+        countAgain();
     }
 
     /** Returns what the run has cost, in instructions. */
@@ -95,6 +97,10 @@ final class Meter {
         isTimed = false;
         RUNNING.set(null);
         caller = null;
+        return cost();
+    }
+
+    private long cost() {
         return Math.max(counted, sampledNs / instructionNs);
     }
 
@@ -111,6 +117,8 @@ final class Meter {
         counted += instructions;
         if (counted > allowed && stopped == null) {
             stop(tooLong("instructions than fit into"));
+        } else if (counted > cutShortAt && stopped == null) {
+            stop(new NotLoaded());
         }
         return counted;
     }
@@ -212,6 +220,7 @@ final class Meter {
     }
 
     synchronized void startClock() {
+        cutShortAt = Objects.requireNonNull(caller).cutShortAt(cost());
         isTimed = true;
         timedSinceNs = System.nanoTime();
         if (!isSampling) {
@@ -237,6 +246,8 @@ final class Meter {
         lastProcessorNs = processorNs;
         if (sampledNs / instructionNs > allowed) {
             stop(tooLong("time than"));
+        } else if (sampledNs / instructionNs > cutShortAt) {
+            stop(new NotLoaded());
         }
         RuntimeException interruption = caller == null ? null : caller.interruption();
         if (interruption != null) {

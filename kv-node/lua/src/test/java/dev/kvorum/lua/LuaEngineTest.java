@@ -125,6 +125,22 @@ class LuaEngineTest {
     }
 
     @Test
+    void busyWorkAfterAGuessIsCutShort() {
+        var request = new Echo() {
+            @Override
+            public long cutShortAt(long usedUnits) {
+                return calls == 0 ? Long.MAX_VALUE : 10_000;
+            }
+        };
+        for (String work : List.of("", "pcall(function() while true do end end)", "cjson.encode({1})")) {
+            request.calls = 0;
+            assertThatThrownBy(() -> request.run(engine, "redis.call('get') while true do " + work + " end"))
+                    .isInstanceOf(NotLoaded.class);
+        }
+        assertThat(run("for i = 1, 50000 do end return 1")).isEqualTo("1");
+    }
+
+    @Test
     void aScriptCannotCatchTheLackOfAKey() {
         var request = new Echo() {
             @Override

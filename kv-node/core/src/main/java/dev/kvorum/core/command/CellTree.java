@@ -36,6 +36,11 @@ record CellTree(Cells cells, Cell cell, PagedTree tree) implements Tree {
     }
 
     @Override
+    public int takeLookAhead() {
+        return cells.takeLookAhead();
+    }
+
+    @Override
     public byte @Nullable [] get(byte[] name) {
         try {
             byte[] value = tree.get(name);

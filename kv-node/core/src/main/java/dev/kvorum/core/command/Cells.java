@@ -4,6 +4,7 @@ import dev.kvorum.core.redis.Keyspace;
 import dev.kvorum.core.redis.LimitPassed;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Sizes;
+import dev.kvorum.core.redis.Tree;
 import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.resp.CommandError;
@@ -33,6 +34,8 @@ final class Cells {
 
     private static final int MISSES_BEFORE_GUESSING = 3;
     private static final int MISSES_BEFORE_READ_AHEAD = 16;
+    private static final int MISSES_BEFORE_LOOK_AHEAD = 6;
+    private static final int MAX_LOOK_AHEAD = 1_024;
 
     final Draft draft;
 
@@ -41,6 +44,7 @@ final class Cells {
 
     final BucketSettings bucket;
     final Bounds bounds;
+    final Guesses guesses;
 
     /** Those of the first key's slot. */
     final DraftPages pages;
@@ -58,6 +62,7 @@ final class Cells {
 
     private boolean hasGuessed;
     private boolean hasReadAhead;
+    private boolean hasLookedAhead;
     private int guessedKeys;
     private long steps;
     private long commandSteps;
@@ -70,6 +75,8 @@ final class Cells {
         this.selected = first;
         this.bounds = draft.effort.bounds;
         this.bucket = draft.host.settings(first);
+        Span span = draft.keys.span();
+        this.guesses = span == null ? new Guesses() : span.guesses();
         this.pages = new DraftPages(this, first, new DraftPages.Reads());
     }
 
@@ -181,6 +188,7 @@ final class Cells {
             if (!open.containsKey(key) && !draft.keys.load(List.of(key))) {
                 isLoaded = false;
                 guessedKeys++;
+                guesses.onKey();
                 if (guessedKeys > bounds.guessedKeys()) {
                     break;
                 }
@@ -210,6 +218,28 @@ final class Cells {
         boolean isDue = !hasReadAhead && draft.effort.misses >= MISSES_BEFORE_READ_AHEAD;
         hasReadAhead = true;
         return isDue;
+    }
+
+    /** See {@link Tree#takeLookAhead}. In one slot, a late run reads the store itself. */
+    int takeLookAhead() {
+        int lateRuns = draft.effort.misses - MISSES_BEFORE_LOOK_AHEAD;
+        if (hasLookedAhead || lateRuns < 0 || draft.keys.span() == null) {
+            return 0;
+        }
+        hasLookedAhead = true;
+        guess();
+        return Math.min(MAX_LOOK_AHEAD, 32 << Math.min(lateRuns, 16));
+    }
+
+    void beginScript() {
+        guesses.onScript(steps);
+    }
+
+    /** Ends the run if its script has done enough on a guess. */
+    void checkGuesses() {
+        if (!guesses.allowMore(steps, open.size())) {
+            throw new NotLoaded();
+        }
     }
 
     boolean hasGuessed() {

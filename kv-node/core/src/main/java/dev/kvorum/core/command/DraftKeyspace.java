@@ -124,7 +124,9 @@ final class DraftKeyspace implements Keyspace {
             return Answer.error(Cells.READ_ONLY);
         }
         isInScript = true;
-        return execute(spec, words);
+        Answer answer = execute(spec, words);
+        cells.checkGuesses();
+        return answer;
     }
 
     private Answer execute(Spec spec, Words words) {
@@ -145,6 +147,10 @@ final class DraftKeyspace implements Keyspace {
             cells.endCommand(notices.subList(firstNotice, notices.size()));
             return answer;
         } catch (NotLoaded lacking) {
+            if (spec.group() == Spec.Group.SCRIPTING && !cells.guesses.hasScriptFoundAny()) {
+                // All later scripts of the transaction might loop on the same earlier guess.
+                throw lacking;
+            }
             cells.guess();
             return Answer.NIL;
         } catch (CommandError failure) {
@@ -167,6 +173,7 @@ final class DraftKeyspace implements Keyspace {
         }
         require(spec.feature(), spec.name());
         if (spec.group() == Spec.Group.SCRIPTING) {
+            cells.beginScript();
             return;
         }
         declared = spec.keys(words);
@@ -415,6 +422,11 @@ final class DraftKeyspace implements Keyspace {
     public long instructions(long more) {
         draft.effort.instructions += more;
         return draft.effort.instructions;
+    }
+
+    @Override
+    public long cutShortAt(long usedUnits) {
+        return cells.guesses.cutShortAt(usedUnits);
     }
 
     @Override

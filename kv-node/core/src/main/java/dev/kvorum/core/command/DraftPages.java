@@ -77,7 +77,11 @@ final class DraftPages implements Pages {
             Sibling value = draft.object(key).newest(draft.nowMs);
             page = value == null ? ABSENT : value.value();
         }
-        if (read.keys.add(key) && page != null) {
+        boolean isNew = read.keys.add(key);
+        if (isNew && page == null) {
+            cells.guesses.onPageLacked();
+        } else if (isNew && page != null) {
+            cells.guesses.onPageRead();
             expect(page.length + (cells.bounds.isWide() ? (long) PAGE_BYTES : 0));
         }
         return page;

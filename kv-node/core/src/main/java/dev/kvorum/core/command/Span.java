@@ -14,8 +14,9 @@ import java.util.function.ToLongFunction;
  * @param unique a random negative number, which names new pages. Another shard may have drawn the same revision
  * @param firstRevision the objects from this revision on are changes of the same convoy
  * @param horizonMs of a key's shard
+ * @param guesses of the whole convoy, because each request sees the changes of those before it
  */
-public record Span(long unique, long firstRevision, ToLongFunction<Key> horizonMs) {
+public record Span(long unique, long firstRevision, ToLongFunction<Key> horizonMs, Guesses guesses) {
 
     /** The reply with 0 for each provisional revision. */
     ClientReply withoutRevisions(ClientReply reply) {

@@ -24,6 +24,19 @@ final class Attempt {
     static final Failed CLOSED =
             Failed.notApplied(ErrorCode.OVERLOADED, "a backup has paused the transactions across slots: try again");
 
+    private static final Failed TOO_MANY_RUNS = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "the request ran out of time, because a script across slots had to run again for each further key or"
+                    + " element: declare its keys, or give them the same {hash tag}");
+
+    private static final Failed LOCKS_LOST = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "the request ran out of time after older transactions or a new leader had taken its keys: try again");
+
+    private static final Failed SLOW_RUN = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "a long command or script across slots did not end in time: split it, or send fewer at once");
+
     /** Another attempt would fail in the same way. */
     private static final List<ErrorCode> LASTING =
             List.of(ErrorCode.STORAGE_FULL, ErrorCode.BUCKET_FULL, ErrorCode.POSSIBLE_LOSS, ErrorCode.VALUE_TOO_LARGE);
@@ -34,6 +47,9 @@ final class Attempt {
     private static final int LONG_BYTES = 256 << 10;
 
     private static final int LONG_RUNS = 16;
+
+    /** So many runs may only descend a tree. */
+    private static final int RUNS_BEFORE_READ_AHEAD = 3;
 
     final AttemptId id;
     final LockedKeys keys;
@@ -67,7 +83,7 @@ final class Attempt {
 
     /** Charges the locked objects and the last run's results. Returns false if the attempt has ended for that. */
     boolean onGrown() {
-        long maxBytes = leader.longRuns.maxMemoryBytes() / 2;
+        long maxBytes = maxLockedBytes();
         if (keys.bytes > maxBytes) {
             convoy.fail(tooLarge("read", maxBytes));
             return false;
@@ -77,6 +93,10 @@ final class Attempt {
             convoy.onLongProgress();
         }
         return convoy.hold(keys.bytes, resultBytes);
+    }
+
+    private long maxLockedBytes() {
+        return leader.longRuns.maxMemoryBytes() / 2;
     }
 
     static Failed tooLarge(String verb, long maxBytes) {
@@ -114,6 +134,7 @@ final class Attempt {
     private void runOnWorker() {
         convoy.onLongProgress();
         if (convoy.hold(keys.bytes, convoy.runBytes)) {
+            convoy.obstacle = runs > LONG_RUNS ? TOO_MANY_RUNS : SLOW_RUN;
             ConvoyRun wide = newRun();
             here.trace(ReplicationEffect.Event.LONG_RUN, leader.shard);
             leader.shared.onWorker(wide, () -> onRun(wide));
@@ -133,9 +154,15 @@ final class Attempt {
         if (ended.killed >= 0) {
             convoy.members.get(ended.killed).call.answer(LongRun.KILLED);
             convoy.restart();
-        } else if (ended.needsMore && !convoy.widen(ended.wantedBytes)) {
+        } else if (ended.needsMore && !convoy.widen(ended.wantedBytes) && ended.missing.isEmpty()) {
             convoy.fail(tooLarge("keep", convoy.runBytes));
         } else {
+            if (runs > RUNS_BEFORE_READ_AHEAD && !ended.missing.isEmpty()) {
+                ended.readAhead((maxLockedBytes() - keys.bytes) / 8);
+            }
+            if (runs > LONG_RUNS) {
+                convoy.obstacle = TOO_MANY_RUNS;
+            }
             keys.add(ended.missing);
         }
     }
@@ -176,6 +203,7 @@ final class Attempt {
         } else if (reply instanceof ClientReply.Participated it && it.answer() == Status.CLOSED) {
             convoy.pause(CLOSED);
         } else {
+            convoy.obstacle = LOCKS_LOST;
             convoy.restart();
         }
     }

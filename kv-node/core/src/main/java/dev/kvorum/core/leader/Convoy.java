@@ -31,7 +31,11 @@ final class Convoy {
     private static final int MAX_LONG_MS = 60_000;
     private static final int BEHIND_LONG_MS = 1_000;
 
-    private static final Failed TOO_MANY = Failed.notApplied(
+    private static final Failed SLOW_SHARDS = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "the shards of a request across slots did not answer in time: look for a busy or slow node");
+
+    static final Failed TOO_MANY = Failed.notApplied(
             ErrorCode.OVERLOADED, "the request waited too long behind other requests across slots: send fewer at once");
 
     final List<LeaderRequest> members;
@@ -48,7 +52,7 @@ final class Convoy {
     long runBytes = BRIEF_BYTES;
 
     /** What the members are told if their time runs out. */
-    private Failed obstacle = KeyLocks.LOCKED;
+    Failed obstacle = SLOW_SHARDS;
 
     private final Leader leader;
     private final LaneState here;

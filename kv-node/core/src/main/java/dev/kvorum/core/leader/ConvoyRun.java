@@ -1,18 +1,22 @@
 package dev.kvorum.core.leader;
 
 import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.command.Guesses;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.command.Span;
 import dev.kvorum.core.lane.WorkerTask;
+import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.redis.tree.ReadAhead;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -58,6 +62,7 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     private final List<Member> members = new ArrayList<>();
     private final Map<Key, KvObject> locked;
     private final Map<Key, KvObject> pages = new LinkedHashMap<>(0);
+    private final Guesses guesses = new Guesses();
     private final long memoryBytes;
     private final boolean findsExpired;
     private volatile int current;
@@ -70,7 +75,7 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
         long firstRevision = leader.rounds.nextTime();
         for (LeaderRequest job : convoy.members) {
             long unique = (leader.here.session() + leader.here.nextId() * ODD) | Long.MIN_VALUE;
-            var span = new Span(unique, firstRevision, keys::horizonMs);
+            var span = new Span(unique, firstRevision, keys::horizonMs, guesses);
             var effort = new Effort(this::fits, convoy.bounds);
             effort.repeat(job.effort);
             job.effort = effort;
@@ -89,6 +94,21 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
         return results.size() == members.size()
                 && missing.stream()
                         .allMatch(key -> Objects.requireNonNull(locked.get(key)).newest(0) == null);
+    }
+
+    /** Adds to the missing pages. Those were reached from locked keys, so their neighbours are locked too. */
+    void readAhead(long maxBytes) {
+        var ahead = new ReadAhead(maxBytes);
+        for (Key page : pages.keySet()) {
+            Sibling stored = locked.getOrDefault(page, KvObject.ABSENT).latest();
+            if (stored != null) {
+                List<PageId> chosen = ahead.below(
+                        stored.value(),
+                        id -> locked.containsKey(page.hidden(id.name())),
+                        id -> missing.contains(page.hidden(id.name())));
+                chosen.forEach(id -> missing.add(page.hidden(id.name())));
+            }
+        }
     }
 
     /** The pages that it has read or written. */
@@ -111,6 +131,9 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     void runOn(Host host, BooleanSupplier isOverdue) {
         for (int at = 0; at < members.size() && !needsMore && killed < 0; at++) {
             current = at;
+            if (missing.isEmpty()) {
+                guesses.forget();
+            }
             Member member = members.get(at);
             member.effort.endWhen(isOverdue);
             Programs.Run run = runOne(member, host);
@@ -160,7 +183,9 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
         if (object != null || isPage) {
             return object;
         }
-        missing.add(key);
+        if (missing.add(key)) {
+            guesses.onKey();
+        }
         return KvObject.ABSENT;
     }
 

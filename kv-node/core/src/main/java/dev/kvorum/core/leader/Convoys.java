@@ -204,7 +204,7 @@ final class Convoys {
 
     /** A request that ran out of time in its convoy would make all others begin again, so it gives up earlier. */
     private void waitInQueue(LeaderRequest job, boolean isBehindLong) {
-        job.waitOn(here.nowMs() + job.call.request().timeoutMs() / 8, isBehindLong, KeyLocks.LOCKED);
+        job.waitOn(here.nowMs() + job.call.request().timeoutMs() / 8, isBehindLong, Convoy.TOO_MANY);
     }
 
     void end() {

@@ -177,6 +177,7 @@ final class LockedKeys {
             attempt.onRefused(reply);
             return;
         }
+        convoy.obstacle = KeyLocks.LOCKED;
         toAsk.add(part);
         askMore();
     }

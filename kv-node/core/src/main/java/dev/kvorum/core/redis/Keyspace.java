@@ -176,6 +176,9 @@ public interface Keyspace {
 
     ScriptLimits scriptLimits();
 
+    /** See {@link ScriptEngine.Caller#cutShortAt}. */
+    long cutShortAt(long usedUnits);
+
     /** See {@link ScriptEngine.Caller#interruption}. */
     @Nullable
     RuntimeException interruption();

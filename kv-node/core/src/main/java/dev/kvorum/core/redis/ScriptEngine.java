@@ -31,6 +31,14 @@ public interface ScriptEngine {
         /** Adds to the request's {@link ScriptLimits#units}, and returns their sum. */
         long instructions(long more);
 
+        /**
+         * The units at which this script must end with {@link NotLoaded}, because it may have seen a guessed value. Is
+         * asked at its start and after each command, with the units that it has used so far.
+         */
+        default long cutShortAt(long usedUnits) {
+            return Long.MAX_VALUE;
+        }
+
         default ScriptLimits limits() {
             return ScriptLimits.NARROW;
         }

@@ -33,6 +33,14 @@ public interface Tree {
         }
     }
 
+    /**
+     * After a {@link NotLoaded}: for how many further elements the command should ask, because a script seems to take
+     * them one by one, with a rerun for each. Mostly 0.
+     */
+    default int takeLookAhead() {
+        return 0;
+    }
+
     byte @Nullable [] get(byte[] name);
 
     /** Returns the former value, or null if the name is new. */

@@ -68,6 +68,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,7 @@ final class ThreeLanes {
         int listed;
         int writes;
         long noteBytes;
+        IntFunction<Scripts> scripts = Host.PLAIN::scripts;
 
         @Override
         public KvObject read(Key key) {
@@ -114,7 +116,7 @@ final class ThreeLanes {
 
         @Override
         public Scripts scripts(int bucket) {
-            return Host.PLAIN.scripts(bucket);
+            return scripts.apply(bucket);
         }
 
         @Override
@@ -219,6 +221,7 @@ final class ThreeLanes {
 
     void start(int node) {
         var machine = new LaneMachine(id(node), ReplicationConfig.standard(), Lane.WHOLE, random.split());
+        machine.runScriptsBy(disks.get(node)::scripts);
         machine.restore(List.copyOf(disks.get(node).notes.values()));
         tell(node, ring);
         tell(node, new ReplicationInput.StandingChanged(Standing.VOTING));

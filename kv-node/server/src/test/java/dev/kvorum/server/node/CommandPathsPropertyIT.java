@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.command.Edit;
 import dev.kvorum.core.command.Effort;
+import dev.kvorum.core.command.Guesses;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
@@ -384,7 +385,7 @@ class CommandPathsPropertyIT {
         @Override
         public synchronized void submit(ClientRequest request, ReplySink sink) {
             long revision = hlc + 1;
-            Span span = bucket.crossSlot() ? new Span(-revision, revision, _ -> 0) : null;
+            Span span = bucket.crossSlot() ? new Span(-revision, revision, _ -> 0, new Guesses()) : null;
             var done = (Programs.Done) Programs.run(
                     request,
                     key -> objects.getOrDefault(key, KvObject.ABSENT),

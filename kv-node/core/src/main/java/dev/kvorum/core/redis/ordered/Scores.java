@@ -3,6 +3,7 @@ package dev.kvorum.core.redis.ordered;
 import dev.kvorum.core.redis.ElementScan;
 import dev.kvorum.core.redis.Elements;
 import dev.kvorum.core.redis.Keyspace;
+import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.redis.Samples;
 import dev.kvorum.core.redis.Sorter;
 import dev.kvorum.core.redis.Tree;
@@ -96,8 +97,24 @@ public record Scores(Tree tree) {
     }
 
     public @Nullable Double score(byte[] member) {
-        byte[] code = tree.get(byMember(member));
-        return code == null ? null : scoreAt(code, 0);
+        try {
+            byte[] code = tree.get(byMember(member));
+            return code == null ? null : scoreAt(code, 0);
+        } catch (NotLoaded lacking) {
+            lookAheadFrom(member);
+            throw lacking;
+        }
+    }
+
+    /** A loop that takes members from one end needs another page of the lower half for each, so it asks for many. */
+    private void lookAheadFrom(byte[] member) {
+        int count = tree.takeLookAhead();
+        tree.loadFor(count == 0 ? List.of() : List.of(End.FIRST, End.LAST), end -> {
+            List<Scored> next = range(ranks().take(end, count));
+            if (next.stream().anyMatch(each -> Arrays.equals(each.member(), member))) {
+                tree.loadFor(next, each -> score(each.member()));
+            }
+        });
     }
 
     /** Loads the pages with both entries of these members together. */
@@ -119,8 +136,17 @@ public record Scores(Tree tree) {
     }
 
     boolean remove(byte[] member) {
-        byte[] former = tree.remove(byMember(member));
+        byte[] former = removeByMember(member);
         return former != null && tree.remove(byScore(scoreAt(former, 0), member)) != null;
+    }
+
+    private byte @Nullable [] removeByMember(byte[] member) {
+        try {
+            return tree.remove(byMember(member));
+        } catch (NotLoaded lacking) {
+            lookAheadFrom(member);
+            throw lacking;
+        }
     }
 
     /** Removes the members of these ranks. Their other entries lie all over the lower half, in the order of hashes. */
@@ -128,7 +154,10 @@ public record Scores(Tree tree) {
         long size = size();
         if (ranks.size() == size) {
             tree.removeRange(0, tree.size());
-        } else if (ranks.size() <= Math.max(size / FEW, 1)) {
+        } else if (ranks.size() == 1) {
+            removeByMember(at(ranks.from()).member());
+            tree.removeRange(size - 1 + ranks.from(), size + ranks.from());
+        } else if (ranks.size() <= size / FEW) {
             dropByName(keyspace, ranks);
         } else if (size - ranks.size() <= size / FEW) {
             indexAnew(keyspace, ranks);

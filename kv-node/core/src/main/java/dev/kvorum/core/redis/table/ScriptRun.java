@@ -66,6 +66,11 @@ record ScriptRun(Keyspace keyspace, List<String> flags) implements Caller {
     }
 
     @Override
+    public long cutShortAt(long usedUnits) {
+        return keyspace.cutShortAt(usedUnits);
+    }
+
+    @Override
     public ScriptLimits limits() {
         return keyspace.scriptLimits();
     }

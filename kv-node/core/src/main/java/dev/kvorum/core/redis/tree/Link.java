@@ -27,6 +27,11 @@ record Link(PageId id, long elements, long bytes) {
         }
     }
 
+    /** About the size of the page itself. */
+    long pageBytes() {
+        return elements == 1 ? bytes : Math.min(bytes, Page.MAX_BYTES);
+    }
+
     byte[] toBytes() {
         return new WireWriter(40)
                 .putLong(id.revision())

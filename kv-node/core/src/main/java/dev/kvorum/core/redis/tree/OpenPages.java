@@ -40,7 +40,7 @@ final class OpenPages {
             byte[] bytes = pages.read(link.id());
             if (bytes == null) {
                 asked.add(link.id());
-                pages.expect(link.elements() == 1 ? link.bytes() : Math.min(link.bytes(), Page.MAX_BYTES));
+                pages.expect(link.pageBytes());
                 return null;
             }
             page = Page.parse(bytes, Page.INNER);

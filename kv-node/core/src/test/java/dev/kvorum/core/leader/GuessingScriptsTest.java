@@ -1,0 +1,138 @@
+package dev.kvorum.core.leader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.command.MemoryRedis;
+import dev.kvorum.core.redis.ScriptEngine;
+import dev.kvorum.core.redis.ScriptTexts;
+import dev.kvorum.core.redis.Scripts;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.CrossSlot;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Scripts across slots, written in Java, whose loops would never end on a guessed value. */
+class GuessingScriptsTest implements ScriptEngine, ScriptTexts {
+
+    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED.with(
+            new BucketTraits(false, false, BucketTraits.MAX_PIECE_BYTES, true).with(CrossSlot.ORDER_BY_CONNECTION)));
+
+    private Consumer<Function<String, Answer>> script = _ -> {};
+    private int runs;
+    private int commands;
+
+    @ParameterizedTest
+    @CsvSource({
+        "RPUSH, #, LLEN, RPOP a",
+        "RPUSH, #, LLEN, LMOVE a b LEFT RIGHT",
+        "SADD, #, SCARD, SPOP a",
+        "ZADD, 1 #, ZCARD, ZPOPMIN a",
+        "ZADD, 1 #, ZCARD, ZREMRANGEBYRANK a -1 -1"
+    })
+    void aLoopOfThousandsOfPopsNeedsFewRuns(String add, String element, String count, String pop) {
+        fill(add + " a", element, 20_000);
+        run(redis -> {
+            while (!redis.apply(count + " a").equals(Answer.integer(17_000))) {
+                var _ = redis.apply(pop);
+            }
+        });
+        assertThat(call(count + " a")).isEqualTo(Answer.integer(17_000));
+        assertThat(runs).isLessThan(40);
+    }
+
+    @Test
+    void aLoopThatWaitsForAGuessedKeyIsCutShort() {
+        call("SET c 1");
+        run(redis -> {
+            while (redis.apply("GET c").equals(Answer.NIL)) {
+                var _ = redis.apply("INCR b");
+            }
+        });
+        assertThat(commands).isLessThan(2_000);
+        assertThat(call("GET b")).isEqualTo(Answer.NIL);
+    }
+
+    @Test
+    void aScriptThatHasGuessedRightRunsOnce() {
+        run(redis -> IntStream.range(0, 900)
+                .forEach(n -> assertThat(redis.apply("INCR k" + n)).isEqualTo(Answer.ONE)));
+        assertThat(runs).isOne();
+    }
+
+    @Test
+    void aRequestThatHasMetNoLockDoesNotBlameLocks() {
+        nodes.withholds = TransactionMessage.Lock.class::isInstance;
+        assertThat(reply("MSET a 1 b 2").toString()).contains("OVERLOADED").doesNotContain("locked");
+    }
+
+    private void fill(String command, String element, int count) {
+        String padding = "x".repeat(100);
+        call(IntStream.range(0, count)
+                .mapToObj(number -> element.replace("#", number + padding))
+                .collect(Collectors.joining(" ", command + " ", "")));
+    }
+
+    private ClientReply reply(String line) {
+        Operation.Call call = ThreeLanes.command(line);
+        return nodes.reply(nodes.submit(2, call.keys().getFirst(), call));
+    }
+
+    private Answer call(String line) {
+        return MemoryRedis.answer(reply(line));
+    }
+
+    private void run(Consumer<Function<String, Answer>> body) {
+        script = body;
+        nodes.disks.forEach(disk -> disk.scripts = _ -> new Scripts(this, this, () -> false));
+        assertThat(call("EVAL text 2 a b")).isEqualTo(Answer.OK);
+    }
+
+    @Override
+    public Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        runs++;
+        script.accept(line -> {
+            assertThat(++commands).isLessThan(200_000);
+            return caller.call(Words.of(line.split(" ", -1)));
+        });
+        return Answer.OK;
+    }
+
+    @Override
+    public void compile(byte[] text, Caller caller) {}
+
+    @Override
+    public List<Library.Member> register(String library, Caller caller) {
+        return List.of();
+    }
+
+    @Override
+    public Answer call(String library, String function, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        return Answer.NIL;
+    }
+
+    @Override
+    public String add(byte[] text) {
+        return "";
+    }
+
+    @Override
+    public byte @Nullable [] get(String sha) {
+        return null;
+    }
+
+    @Override
+    public void clear() {}
+}
