@@ -28,7 +28,7 @@ public final class Main {
 
     /**
      * The time allowed for the last steps of an orderly stop, such as closing the store. Before these, the stop waits
-     * up to {@code stopGraceMs} for clients, and as long again for requests in flight.
+     * for clients, and then up to {@code stopGraceMs} for requests in flight.
      */
     private static final int STOP_REST_MS = 10_000;
 
@@ -62,7 +62,8 @@ public final class Main {
 
     private static void run(ServerConfig config) {
         CompilerDirectives.install();
-        long limitMs = 2L * config.node().stopGraceMs() + STOP_REST_MS;
+        long graceMs = config.node().stopGraceMs();
+        long limitMs = Math.max(graceMs, config.node().stopReplyGraceMs()) + graceMs + STOP_REST_MS;
         NodeServer server = new NodeServer(config, () -> Runtime.getRuntime().halt(FAILED));
         Promise<Void> started = Promise.promise();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(server, started.future(), limitMs), "stop"));

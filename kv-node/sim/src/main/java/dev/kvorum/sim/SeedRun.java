@@ -28,6 +28,7 @@ import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.leader.LeaderRun;
+import dev.kvorum.sim.leader.SlowReaders;
 import dev.kvorum.sim.load.Clients;
 import dev.kvorum.sim.load.LoadSettings;
 import dev.kvorum.sim.load.OnceClients;
@@ -72,6 +73,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final OnceClients once;
     private final LeaderRun led;
     private final @Nullable CacheClients caches;
+    private final @Nullable SlowReaders readers;
     private final Chaos chaos;
     private final Recovery recovery;
     private final @Nullable ControlLoops control;
@@ -100,6 +102,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         } else if (drawn != Scenario.FAILOVER && seed % 5 == 0) {
             healing = healing.withoutFailover();
         }
+        healing = scenario.hasSlowReaders(seed, flaws) ? healing.withSpilledAnswers() : healing;
         // A quarter of the runs with moves keep the barriers of older builds.
         boolean isNewest =
                 takesBackups || (settings.faults().contains(Fault.NEW_RING) && seed / 4 % 4 != 3) || hasOutage;
@@ -125,6 +128,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         recovery = new Recovery(world, clients, chaos, checker, luck.chaos().split());
         control = control(drawn, luck.chaos());
         backups = takesBackups ? backupsOf(luck.chaos()) : null;
+        readers = scenario.hasSlowReaders(seed, flaws) ? new SlowReaders(world, luck.load()) : null;
     }
 
     private Healing healing(Scenario scenario, Dice dice) {
@@ -182,6 +186,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         clients.begin();
         once.begin();
         led.begin(clocks);
+        if (readers != null) {
+            readers.begin();
+        }
         if (caches != null) {
             caches.begin();
         }
@@ -201,6 +208,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     private void recover() {
+        if (readers != null) {
+            readers.finish();
+        }
         led.stop();
         if (caches != null) {
             caches.stop();

@@ -18,6 +18,7 @@ final class DraftAnswers implements AnswerList {
     private final long maxBytes;
     private final List<Answer> elements = new ArrayList<>();
     private long sizeBytes;
+    private long wireBytes;
     private long heapBytes;
     private long count;
     private int firstPart;
@@ -52,9 +53,12 @@ final class DraftAnswers implements AnswerList {
             long bytes = Answer.heapBytes(element);
             heapBytes += bytes;
             sizeBytes += Answer.sizeBytes(element);
+            wireBytes += leastWireBytes(element);
             cells.keepForCommand(bytes);
         }
-        if (spill != null && (sizeBytes > maxBytes || heapBytes > 3 * maxBytes)) {
+        if (spill != null
+                && (sizeBytes > maxBytes || heapBytes > 3 * maxBytes)
+                && wireBytes > spill.unspillableBytes()) {
             SpilledAnswer file = spill.answer();
             firstPart = file.size();
             spilled = file;
@@ -62,6 +66,24 @@ final class DraftAnswers implements AnswerList {
             elements.clear();
             cells.keepForCommand(-heapBytes);
         }
+    }
+
+    /** The answer takes at least so many bytes in either version of RESP. */
+    static long leastWireBytes(Answer answer) {
+        List<Answer> elements = answer instanceof Answer.Array it
+                ? it.elements()
+                : answer instanceof Answer.Members it
+                        ? it.elements()
+                        : answer instanceof Answer.Pairs it ? it.elements() : List.of();
+        long bytes = answer instanceof Answer.Bulk
+                ? Answer.sizeBytes(answer)
+                : answer instanceof Answer.Int(long value)
+                        ? 3 + Long.toString(value).length()
+                        : 3;
+        for (Answer element : elements) {
+            bytes += leastWireBytes(element);
+        }
+        return bytes;
     }
 
     private void write(SpilledAnswer file, Answer element) {

@@ -104,6 +104,10 @@ final class DraftKeyspace implements Keyspace {
 
         cells.beginCommand();
         show(Answer.sizeBytes(answer), Answer.heapBytes(answer));
+        Spill spill = draft.host.spill();
+        if (spill != null) {
+            spill.onAnswered(answer);
+        }
         return new ClientReply.Answered(answer, notices, cells.revision(), Achieved.NOTHING);
     }
 

@@ -3,6 +3,9 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.ring.NodeId;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +25,22 @@ public final class Spill {
 
     private final Supplier<Scratch> files;
     private final long id;
+    private final boolean isWrite;
+    private final @Nullable NodeId holder;
+    private long answeredBytes;
     private @Nullable SpilledAnswer answer;
     private SpilledPages pages = new SpilledPages(this::scratch);
     private @Nullable Scratch scratch;
 
-    /** @param id no other run in the cluster has it */
-    public Spill(long memoryBytes, long id, Supplier<Scratch> files) {
+    /**
+     * Opens no file yet.
+     *
+     * @param id no other run in the cluster has it
+     * @param self null while other nodes cannot read from a holder
+     */
+    public Spill(long memoryBytes, long id, Operation operation, @Nullable NodeId self, Supplier<Scratch> files) {
+        this.isWrite = !operation.onlyReads();
+        this.holder = isWrite ? self : null;
         this.memoryBytes = memoryBytes;
         this.id = id;
         this.files = files;
@@ -44,10 +57,19 @@ public final class Spill {
         return scratch;
     }
 
+    void onAnswered(Answer ofCommand) {
+        answeredBytes += isWrite ? DraftAnswers.leastWireBytes(ofCommand) : 0;
+    }
+
+    /** How much more of the reply must stay in memory, where a completion record can save it from a crash. */
+    long unspillableBytes() {
+        return isWrite && answer == null ? memoryBytes / 3 - answeredBytes : 0;
+    }
+
     /** The answers have a file of their own, which outlives the run. */
     SpilledAnswer answer() {
         if (answer == null) {
-            answer = new SpilledAnswer(id, files.get());
+            answer = new SpilledAnswer(id, holder, files.get());
         }
         return answer;
     }
@@ -61,6 +83,7 @@ public final class Spill {
 
     /** Discards everything. The run may then begin again. */
     public void close() {
+        answeredBytes = 0;
         if (answer != null) {
             answer.close();
             answer = null;

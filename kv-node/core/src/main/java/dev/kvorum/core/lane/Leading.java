@@ -127,7 +127,7 @@ public interface Leading {
     /** Whether this node leads the shard, or stands for election. Another node may have won a later term. */
     boolean leads(int shard);
 
-    /** Carries out a request for a shard that this node {@link #leads}. */
+    /** Carries out a request for a shard that this node {@link #leads}, or reads a spilled answer that it holds. */
     void take(int shard, Call call);
 
     /**

@@ -67,6 +67,7 @@ final class Leader {
     final Convoys convoys;
     final Decisions decisions;
     final Closings closings;
+    final ChunkLeases chunkLeases;
     boolean hasEnded;
 
     /** The requests that wait for the term to start, or for room in the journal. */
@@ -114,6 +115,7 @@ final class Leader {
         convoys = new Convoys(this);
         decisions = new Decisions(this);
         closings = new Closings(this);
+        chunkLeases = new ChunkLeases(here);
     }
 
     void onProgress() {
@@ -281,6 +283,8 @@ final class Leader {
         Function<Key, @Nullable KvObject> before = key -> keys.show(job, key);
         if (!needsRound(job, done)) {
             confirms.await(job);
+        } else if (chunkLeases.forbid(job.call.request().key(), done.changed().keySet())) {
+            job.call.answer(ChunkLeases.LEASED);
         } else if (hasDiskFor(job, done, () -> Shrinking.holds(job.call.request(), done.changed(), before))) {
             if (!rounds.room.hasRoom()) {
                 queued.add(job);
@@ -378,6 +382,7 @@ final class Leader {
 
     private void start(Achieved achieved) {
         here.trace(Event.TERM_STARTED, shard);
+        chunkLeases.leaseAll();
         shownUpTo = rounds.decidedTime();
         announce(achieved);
         adopted.loadMore();
@@ -459,6 +464,7 @@ final class Leader {
         confirms.onTick();
         longRuns.onTick();
         listings.onTick();
+        chunkLeases.onTick();
         records.onTick();
         locks.onTick();
         participant.onTick();

@@ -102,6 +102,14 @@ public final class Leaders implements Leading {
         return shared.room.heldBytes();
     }
 
+    /**
+     * Whether a client's node still reads the spilled answer of a write that has run here before the lane issued this
+     * id. May be called from any thread.
+     */
+    public boolean owesRepliesBefore(long id) {
+        return shared.answers.owesAnyBefore(id);
+    }
+
     public TransactionCounts transactionCounts() {
         return shared.counts;
     }
@@ -121,6 +129,9 @@ public final class Leaders implements Leading {
             return;
         }
         if (SpilledAnswer.isPart(key)) {
+            if (SpilledAnswer.holderOf(key) == null && SpilledAnswer.numberOf(key) == SpilledAnswer.RENEW) {
+                Objects.requireNonNull(byShard.get(shard)).chunkLeases.renew(SpilledAnswer.idOf(key));
+            }
             shared.answers.read(call);
             return;
         }

@@ -83,6 +83,10 @@ final class LongCommit {
             leader.shared.answers.keep(spilled);
         }
         leader.onRunEnded(run.effort);
+        if (run.effort.hasShownChunks() && job.call.prolongedMs() > ChunkLeases.LEASE_MS) {
+            // The minute for which its orphaned chunks stay has begun with the run.
+            leader.chunkLeases.leaseAll();
+        }
         if (run.listed != null) {
             leader.listings.onListed(job, run.listed);
         }

@@ -14,6 +14,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collections;
@@ -102,6 +103,8 @@ final class LongRun extends WorkerHost implements WorkerTask {
         this.spill = new Spill(
                 maxPageBytes,
                 leader.here.nextId(),
+                request.operation(),
+                leader.here.has(Feature.HELD_REPLIES) ? leader.here.self : null,
                 () -> Objects.requireNonNull(worker).newScratch());
     }
 

@@ -17,8 +17,11 @@ import org.jspecify.annotations.Nullable;
 /** The answers that this lane's leaders have left in scratch files, until the clients' nodes have read them. */
 final class SpilledAnswers {
 
-    /** A client that takes no part for so long loses its connection. */
+    /** A file is deleted when it has been neither read nor renewed for so long. */
     private static final int IDLE_MS = 60_000;
+
+    /** After so long without a read, the client's node has probably crashed, or has never got the reply. */
+    private static final int AWAITED_MS = 10_000;
 
     private record Kept(SpilledAnswer answer, long untilMs) {}
 
@@ -27,28 +30,41 @@ final class SpilledAnswers {
     /** In the order in which they expire. */
     private final LinkedHashMap<Long, Kept> byId = new LinkedHashMap<>(0);
 
+    private volatile long lowestOwedId = Long.MAX_VALUE;
+
     SpilledAnswers(Shared shared) {
         this.shared = shared;
     }
 
     void keep(SpilledAnswer answer) {
         byId.putLast(answer.id(), new Kept(answer, shared.here.nowMs() + IDLE_MS));
+        if (answer.hasHolder() && answer.id() < lowestOwedId) {
+            lowestOwedId = answer.id();
+        }
+    }
+
+    boolean owesAnyBefore(long id) {
+        return lowestOwedId < id;
     }
 
     /** A part that another leader has written, or that cannot be read, is absent. */
     void read(Leading.Call call) {
         Key key = call.request().key();
         Kept kept = byId.get(SpilledAnswer.idOf(key));
+        if (kept != null) {
+            keep(kept.answer);
+        }
         Scratch.Extent extent = kept == null ? null : kept.answer.extentOf(key);
         if (kept == null || extent == null) {
-            if (kept != null && kept.answer.onListRead()) {
+            int number = SpilledAnswer.numberOf(key);
+            if (kept != null
+                    && (number == SpilledAnswer.RELEASE || (number == SpilledAnswer.END && kept.answer.onListRead()))) {
                 byId.remove(kept.answer.id());
                 kept.answer.close();
             }
             answer(call, null);
             return;
         }
-        keep(kept.answer);
         if (call.hold(2L * extent.length(), 2L * extent.length())) {
             shared.onScratch(() -> kept.answer.read(extent), part -> answer(call, part));
         } else {
@@ -66,6 +82,14 @@ final class SpilledAnswers {
     void onTick() {
         while (!byId.isEmpty() && byId.firstEntry().getValue().untilMs <= shared.here.nowMs()) {
             byId.pollFirstEntry().getValue().answer.close();
+        }
+        if (owesAnyBefore(Long.MAX_VALUE)) {
+            lowestOwedId = byId.values().stream()
+                    .filter(kept ->
+                            kept.answer.hasHolder() && kept.untilMs - IDLE_MS + AWAITED_MS > shared.here.nowMs())
+                    .mapToLong(kept -> kept.answer.id())
+                    .min()
+                    .orElse(Long.MAX_VALUE);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import java.util.BitSet;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /**
  * Deletes this node's data of shards that have moved to other nodes, and reports each deletion to the authority. Until
@@ -20,6 +21,9 @@ public final class Departures {
 
     private static final int RETRY_MS = 500;
 
+    /** After its last report a node may be retired, so it first waits this long for its spilled answers to be read. */
+    private static final int MAX_REPLY_WAIT_MS = 300_000;
+
     private static final class Departure {
         final long epoch;
         /**
@@ -28,10 +32,14 @@ public final class Departures {
          */
         final Settling.Round earlierWork;
 
+        final long firstLaterId;
+        final long sinceMs;
         long dropId;
         long dueMs = Long.MIN_VALUE;
 
-        Departure(long epoch, Settling.Round earlierWork) {
+        Departure(long epoch, Settling.Round earlierWork, long firstLaterId, long sinceMs) {
+            this.firstLaterId = firstLaterId;
+            this.sinceMs = sinceMs;
             this.epoch = epoch;
             this.earlierWork = earlierWork;
         }
@@ -41,6 +49,7 @@ public final class Departures {
     private final Settling settling;
     private final Lane lane;
     private final Strays strays;
+    private final LongPredicate owesRepliesBefore;
     private final TreeMap<Integer, Departure> departures = new TreeMap<>();
     /**
      * The slots whose data this event loop has deleted since it last took a new actor. If one of these slots moves back
@@ -49,7 +58,8 @@ public final class Departures {
      */
     private final BitSet forgotten = new BitSet();
 
-    public Departures(LaneState here, Settling settling, Lane lane, Strays strays) {
+    public Departures(LaneState here, Settling settling, Lane lane, Strays strays, LongPredicate owesRepliesBefore) {
+        this.owesRepliesBefore = owesRepliesBefore;
         this.here = here;
         this.settling = settling;
         this.lane = lane;
@@ -63,7 +73,7 @@ public final class Departures {
             if (!row.isLeftBy(here.self)) {
                 departures.remove(shard);
             } else if (known == null || known.epoch != row.epoch()) {
-                departures.put(shard, new Departure(row.epoch(), settling.watch(shard)));
+                departures.put(shard, new Departure(row.epoch(), settling.watch(shard), here.nextId(), here.nowMs()));
             }
             if (forgotten.get(here.ring().firstSlot(shard)) && row.entry().isReplica(here.self)) {
                 // This node deleted the shard when it moved away, and is now made its replica again. The data that it
@@ -77,7 +87,7 @@ public final class Departures {
 
     public void onTick() {
         departures.forEach((shard, departure) -> {
-            boolean isDue = here.nowMs() >= departure.dueMs && !strays.has(shard);
+            boolean isDue = here.nowMs() >= departure.dueMs && !strays.has(shard) && !awaitsReaders(departure);
             if (isDue && here.serves() && settling.isOver(departure.earlierWork)) {
                 SlotRange slots = SlotRange.of(here.ring(), shard);
                 forgotten.set(slots.first(), slots.end());
@@ -87,6 +97,10 @@ public final class Departures {
                 here.emit(new ReplicationEffect.Drop(departure.dropId, slots));
             }
         });
+    }
+
+    private boolean awaitsReaders(Departure departure) {
+        return owesRepliesBefore.test(departure.firstLaterId) && here.nowMs() - departure.sinceMs < MAX_REPLY_WAIT_MS;
     }
 
     public void onStoreAnswer(OfNotes answer) {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.LeaderMessage.Inquiry;
 import dev.kvorum.core.lane.LeaderMessage.Prolonged;
@@ -152,6 +153,9 @@ public final class Coordinator implements Settling.Requests {
      * coordinate. It still accepts a write if it can redirect it to the node that does.
      */
     private boolean mayTake(ClientRequest request) {
+        if (here.self.equals(SpilledAnswer.holderOf(request.key()))) {
+            return true;
+        }
         int shard = here.shardOf(request.key());
         boolean knowsHome = forwards.needsHome(request) && here.home(shard) != null && here.serves();
         return (here.coordinates() && here.isRead(shard)) || (knowsHome && !here.homes.isSelf(shard));

@@ -1,6 +1,7 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
@@ -47,6 +48,11 @@ final class RequestRouter {
         }
         int shard = here.shardOf(request.key());
         long deadlineMs = here.nowMs() + request.timeoutMs();
+        NodeId holder = SpilledAnswer.holderOf(request.key());
+        if (holder != null) {
+            onHeldPart(new LedOperation(here, admission, origin, request, shard), holder);
+            return;
+        }
         if (here.table().isLed(request.key()) && forwards.needsHome(request)) {
             onLed(new LedOperation(here, admission, origin, request, shard));
             return;
@@ -62,6 +68,15 @@ final class RequestRouter {
     /** Tries the waiting requests again. Called at each tick, and when more replicas may be live. */
     void retryWaiting() {
         admission.retry(this::take);
+    }
+
+    /** The holder of a spilled answer serves it even while it stops, or after the shard has moved away. */
+    private void onHeldPart(LedOperation read, NodeId holder) {
+        if (holder.equals(here.self)) {
+            read.start(leading);
+        } else {
+            forwards.start(read.origin, read.request, read.shard, read.deadlineMs, holder);
+        }
     }
 
     private void onLed(LedOperation led) {

@@ -74,7 +74,9 @@ public enum Feature {
     /** One entry of the authority's log may carry the reports of many nodes. */
     GATHERED_REPORTS(17),
     /** A write is applied only if the client's node has memory for its reply, and the journal for its record. */
-    REPLY_ROOM(18);
+    REPLY_ROOM(18),
+    /** The parts of a write's streamed list are read from the node that has written them, whoever leads the shard. */
+    HELD_REPLIES(18);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 18;

@@ -210,6 +210,7 @@ final class ThreeLanes {
                         Feature.PARTIAL_ROUNDS,
                         Feature.LONG_PROGRAMS,
                         Feature.SPILLING,
+                        Feature.HELD_REPLIES,
                         Feature.DATABASES,
                         Feature.EXTENDED_COMMANDS));
     }

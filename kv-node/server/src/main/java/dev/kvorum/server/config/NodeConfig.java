@@ -18,6 +18,8 @@ import java.nio.file.Path;
  *     below 4 cores, and otherwise cores − 1, at most 8.
  * @param stopGraceMs how long a stopping node waits for requests in flight before it closes their connections. The
  *     shutdown must finish before Kubernetes kills the process.
+ * @param stopReplyGraceMs how long a stopping node goes on sending large replies to Redis clients that are still
+ *     reading, and to their nodes. It counts from the start of the shutdown, like {@code stopGraceMs}.
  */
 public record NodeConfig(
         @Setting(otherwise = "the host's name") String name,
@@ -31,7 +33,10 @@ public record NodeConfig(
         @Setting(byDefault = "0", most = 64) int loops,
 
         @Setting(byDefault = "10000", unit = "ms", most = 600_000)
-        int stopGraceMs) {
+        int stopGraceMs,
+
+        @Setting(byDefault = "40000", unit = "ms", most = 3_600_000)
+        int stopReplyGraceMs) {
 
     /** The number of loops to start on a machine, or in a container, with so many cores. */
     public int loopsFor(int cores) {

@@ -1,9 +1,11 @@
 package dev.kvorum.server.node;
 
+import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.scan.HomeScan;
 import dev.kvorum.server.stream.Streams;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.volume.VolumeWatch;
 import dev.kvorum.storage.NodeStorage;
@@ -11,6 +13,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** The steps of an orderly stop that wait for something, each with a time limit. */
@@ -26,15 +29,27 @@ record Stopping(Vertx vertx, ServerConfig config, List<Loop> loops) {
     Future<Void> drained() {
         Promise<Void> idle = Promise.promise();
         vertx.setTimer(config.node().stopGraceMs(), late -> idle.tryComplete());
-        awaitIdle(idle);
+        await(idle, () -> loops.stream().mapToInt(Loop::operationsInFlight).sum() == 0);
         return idle.future();
     }
 
-    private void awaitIdle(Promise<Void> idle) {
-        if (loops.stream().mapToInt(Loop::operationsInFlight).sum() == 0) {
+    /** Completes when the clients' nodes have copied the replies of writes that only this node has, or at this time. */
+    Future<Void> repliesCopied(long untilMs) {
+        Promise<Void> copied = Promise.promise();
+        await(
+                copied,
+                () -> Clock.nowMs() >= untilMs
+                        || loops.stream()
+                                .flatMap(loop -> loop.machines().stream())
+                                .noneMatch(LaneMachine::owesReplies));
+        return copied.future();
+    }
+
+    private void await(Promise<Void> idle, BooleanSupplier isIdle) {
+        if (isIdle.getAsBoolean()) {
             idle.tryComplete();
         } else if (!idle.future().isComplete()) {
-            vertx.setTimer(DRAIN_LOOK_MS, later -> awaitIdle(idle));
+            vertx.setTimer(DRAIN_LOOK_MS, later -> await(idle, isIdle));
         }
     }
 

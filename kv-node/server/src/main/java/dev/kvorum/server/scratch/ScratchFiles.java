@@ -32,7 +32,7 @@ public final class ScratchFiles {
 
     private static final Logger LOG = LoggerFactory.getLogger(ScratchFiles.class);
 
-    /** This and the next two limits hold for the files of leaders and for those of uploads separately. */
+    /** This and the next two limits hold for the files of leaders, of uploads and of replies separately. */
     private static final int MAX_FILES = 512;
 
     /** So much may lie in the disk's reserve, because removing elements needs it too. */
@@ -58,6 +58,7 @@ public final class ScratchFiles {
     private final Share ofLeaders = new Share(new AtomicInteger(), new AtomicLong());
     private final Share ofUploads = new Share(new AtomicInteger(), new AtomicLong());
 
+    private final Share ofReplies = new Share(new AtomicInteger(), new AtomicLong());
     final Map<Long, IncomingValue> incoming = new ConcurrentHashMap<>();
 
     public ScratchFiles(Path directory, BooleanSupplier isDiskFull) {
@@ -70,6 +71,10 @@ public final class ScratchFiles {
         return new File(ofLeaders);
     }
 
+    public Scratch newReplyFile() {
+        return new File(ofReplies);
+    }
+
     Scratch newUploadFile() {
         return new File(ofUploads);
     }
@@ -80,7 +85,7 @@ public final class ScratchFiles {
     }
 
     /** Runs work on a file, and completes on the caller's event loop. */
-    <T> Future<T> call(Supplier<T> work) {
+    public <T> Future<T> call(Supplier<T> work) {
         return Future.fromCompletionStage(
                 CompletableFuture.supplyAsync(work, thread), Objects.requireNonNull(Vertx.currentContext()));
     }
@@ -125,8 +130,9 @@ public final class ScratchFiles {
                 RandomAccessFile file = at(offset);
                 if (offset + bytes.length > chargedBytes) {
                     long moreBytes = offset + bytes.length + Math.min(STEP_BYTES, chargedBytes) - chargedBytes;
+                    requireRoom(share.bytes.get() + moreBytes, chargedBytes + moreBytes);
+                    share.bytes.addAndGet(moreBytes);
                     chargedBytes += moreBytes;
-                    requireRoom(share.bytes.addAndGet(moreBytes), chargedBytes);
                 }
                 file.write(bytes);
                 position = offset + bytes.length;

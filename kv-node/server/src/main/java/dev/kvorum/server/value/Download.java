@@ -15,6 +15,7 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.memory.Holding;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -30,13 +31,11 @@ public final class Download {
 
     private static final int PARTS_AHEAD = 2;
     private static final int WAIT_MS = 100;
-    private static final int MAX_WAITS = 200;
+    private static final int PATIENT_WAITS = 20;
 
     /** The parts on their way and the one that is being sent, each in two forms. */
     private static final int HEAP_BYTES = 2 * (PARTS_AHEAD + 1) * ChunkedString.CHUNK_BYTES;
 
-    private static final Failed NO_MEMORY =
-            Failed.notApplied(ErrorCode.OVERLOADED, "this node has no memory for the reply");
     private static final Failed LOST = Failed.notApplied(
             ErrorCode.TIMEOUT,
             "a part of the reply is gone, because it was read too slowly or the shard has a new leader");
@@ -45,6 +44,7 @@ public final class Download {
     private final Requests store;
     private final Levels levels;
     private final int timeoutMs;
+    private final Allowance memory;
     private final Holding holding;
     private final ArrayDeque<Future<ClientReply>> asked = new ArrayDeque<>();
     private int taken;
@@ -59,7 +59,8 @@ public final class Download {
         this.store = store;
         this.levels = levels(node);
         this.timeoutMs = config.now().requestTimeoutMs();
-        this.holding = new Holding(config.budget().clients());
+        this.memory = config.budget().clients();
+        this.holding = new Holding(memory);
         this.leftBytes = answer.count();
     }
 
@@ -80,10 +81,10 @@ public final class Download {
 
     /** The next bytes of a string, or a part with further {@linkplain SpilledAnswer#elements elements} of a list. */
     public Future<byte[]> next() {
-        if (isClosed || (taken == 0 && !holding.tryResizeFully(HEAP_BYTES))) {
+        if (isClosed || (taken == 0 && !takeMemory())) {
             // The answer of a pop cannot be asked for again.
-            return isClosed || ++waits > MAX_WAITS
-                    ? Future.failedFuture(new Retries.GaveUp(NO_MEMORY))
+            return isClosed
+                    ? Future.failedFuture(new Retries.GaveUp(LOST))
                     : Objects.requireNonNull(Vertx.currentContext())
                             .owner()
                             .timer(WAIT_MS)
@@ -96,6 +97,14 @@ public final class Download {
         }
         int skippedBytes = taken++ == 0 ? answer.skippedBytes() : 0;
         return asked.remove().map(reply -> bytes((ClientReply.Value) reply, skippedBytes));
+    }
+
+    /** The replies behind this one may be what fills the memory, so in the end one download at a time overdraws it. */
+    private boolean takeMemory() {
+        if (++waits > PATIENT_WAITS && !memory.isOverdrawn()) {
+            holding.resize(HEAP_BYTES);
+        }
+        return holding.tryResizeFully(HEAP_BYTES);
     }
 
     private byte[] bytes(ClientReply.Value read, int skippedBytes) {

@@ -288,7 +288,8 @@ public final class Chaos {
      */
     private void endWhenIdle(Node node) {
         blows.after(50, () -> {
-            if (node.machines().stream().anyMatch(machine -> machine.operationsInFlight() > 0)) {
+            if (node.machines().stream()
+                    .anyMatch(machine -> machine.operationsInFlight() > 0 || machine.owesReplies())) {
                 endWhenIdle(node);
                 return;
             }

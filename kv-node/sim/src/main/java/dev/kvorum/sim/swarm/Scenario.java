@@ -186,6 +186,14 @@ public enum Scenario {
                 || (this == SWARM && flaws.equals(WorldSettings.Flaws.NONE) && seed % 7 == 6 && seed % 8 != 5);
     }
 
+    /** Whether clients of this seed read large replies of writes slowly. A crash would excuse their loss. */
+    public boolean hasSlowReaders(long seed, WorldSettings.Flaws flaws) {
+        return (this == MOVES || this == SCALE)
+                && (flaws.equals(WorldSettings.Flaws.NONE)
+                        ? seed % 4 == 2
+                        : flaws.area() == WorldSettings.Area.LEADER && seed % 4 != 1);
+    }
+
     /** Whether this seed begins with an {@link Outage}. The authority and quorums need three replicas to spare one. */
     public boolean hasOutage(long seed, WorldSettings world) {
         return (this == RING || this == SCALE)

@@ -44,8 +44,8 @@ public record Healing(
      * node keeps hints, and there is no anti-entropy and no sweep. A cluster runs like this after an upgrade from an
      * old build, until these features are switched on.
      */
-    static final List<Feature> OF_LEADERS =
-            List.of(Feature.FAILOVER, Feature.PARTIAL_ROUNDS, Feature.LONG_PROGRAMS, Feature.SPILLING);
+    static final List<Feature> OF_LEADERS = List.of(
+            Feature.FAILOVER, Feature.PARTIAL_ROUNDS, Feature.LONG_PROGRAMS, Feature.SPILLING, Feature.HELD_REPLIES);
 
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
@@ -140,6 +140,14 @@ public record Healing(
             more.addAll(List.of(Feature.REDIS, Feature.CROSS_SLOT, Feature.EXTENDED_COMMANDS));
         }
         return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, bucket, leastLevel);
+    }
+
+    /** A leader bucket with collections, whose leaders catch up and so can spill. */
+    public Healing withSpilledAnswers() {
+        EnumSet<Feature> more = features.clone();
+        more.addAll(List.of(Feature.REDIS, Feature.SLOT_AGREEMENT));
+        return new Healing(more, limits, sloppy, streamsFrom, 0, leaderBucket, leastLevel)
+                .with(leaderBucket == LeaderBucket.CROSS_SLOT ? leaderBucket : LeaderBucket.PAGED);
     }
 
     /** As in a cluster that still has a node of 0.2.0. */

@@ -51,7 +51,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     final Pins pins;
 
     private final Node node;
-    private final Workers workers;
+    final Workers workers;
     private final World world;
     private final int number;
     private final Lanes lanes;

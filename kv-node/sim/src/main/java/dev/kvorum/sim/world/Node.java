@@ -9,6 +9,7 @@ import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.overload.BackgroundScheduler;
+import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.NodeId;
@@ -135,6 +136,10 @@ public final class Node implements Victim {
 
     public Disk disk() {
         return disk;
+    }
+
+    public Scratch newScratch() {
+        return loops.getFirst().workers.newScratch();
     }
 
     List<Loop> loops() {

@@ -1,5 +1,6 @@
 package dev.kvorum.core.node.lane;
 
+import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
@@ -260,6 +261,10 @@ public final class LaneLoop {
      * so lane 0 will do.
      */
     private int laneOf(ClientRequest request) {
+        if (SpilledAnswer.holderOf(request.key()) != null) {
+            // A split may have given the slot to another lane than the one with the file.
+            return laneOf(SpilledAnswer.idOf(request.key()));
+        }
         return ring == null ? 0 : lanes.of(ring.shardOf(request.key().slot()));
     }
 

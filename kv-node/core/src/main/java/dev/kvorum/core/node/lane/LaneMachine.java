@@ -127,7 +127,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         expired = new ExpiredValues(here, objects, coordinator::submitOwn);
         eviction = new Eviction(here, objects, coordinator::submitOwn);
         coordinator.evictBy(eviction);
-        departures = new Departures(here, settling, lane, strays);
+        departures = new Departures(here, settling, lane, strays, leaders::owesRepliesBefore);
         watching = new Watching(here, leaders);
         messages = new MessageRouting(this);
     }
@@ -184,6 +184,11 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     /** The number of client requests that are not answered yet. */
     public int operationsInFlight() {
         return coordinator.operationsInFlight();
+    }
+
+    /** Whether a stop would lose a part of a write's reply. May be called from any thread. */
+    public boolean owesReplies() {
+        return leaders.owesRepliesBefore(Long.MAX_VALUE);
     }
 
     /** The number of objects that were handed to the store and are not durable yet. */
