@@ -15,8 +15,10 @@ import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.resp.RespDoors;
 import dev.kvorum.server.resp.tools.Tools;
 import dev.kvorum.server.resp.tools.stats.NodeFigures;
+import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
+import dev.kvorum.server.value.ReplyCopies;
 import dev.kvorum.server.value.StaleStrings;
 import dev.kvorum.server.value.Uploads;
 import dev.kvorum.server.volume.ClosedMark;
@@ -186,8 +188,9 @@ public final class NodeServer {
             slots.asked(request.key());
             loop.submit(request, sink);
         };
-        var requests = new GatedRequests(
-                config.doors().now().gate(), new Uploads(new StaleStrings(store, process), process.scratch()));
+        var uploads = new Uploads(new StaleStrings(store, process), process.scratch());
+        var copies = new ReplyCopies(loop.context(), uploads, process, config.doors(), process.scratch());
+        var requests = new GatedRequests(config.doors().now().gate(), copies);
         HttpDoor http = new HttpDoor(vertx, config.doors(), requests, process, metrics.meter("http"));
         RespDoor resp = new RespDoor(vertx, config.doors(), requests, tools, metrics.meter("resp"));
         metrics.overload().watch(requests.gate(), resp::inputBytes);
@@ -236,10 +239,12 @@ public final class NodeServer {
      * which the node forwards, until the client ports are closed.
      */
     private Future<Void> stopOnce() {
+        long untilMs = Clock.nowMs() + config.node().stopReplyGraceMs();
         Future<Void> handedOver = process.drain();
         return dismissClients()
                 .eventually(() -> handedOver)
                 .eventually(process::drain)
+                .eventually(() -> new Stopping(vertx, config, process.loops()).repliesCopied(untilMs))
                 .eventually(process::stop)
                 .eventually(() -> adminDoor.close(CLOSE_MS))
                 .eventually(() -> vertx.close().andThen(closed -> metrics.close()));
@@ -263,7 +268,7 @@ public final class NodeServer {
         int graceMs = config.node().stopGraceMs();
         List<Future<Void>> closed = new ArrayList<>();
         httpDoors.forEach(door -> closed.add(door.close(graceMs)));
-        respDoors.forEach(door -> closed.add(door.close(graceMs)));
+        respDoors.forEach(door -> closed.add(door.close(graceMs, config.node().stopReplyGraceMs())));
         return Future.join(closed).mapEmpty();
     }
 }

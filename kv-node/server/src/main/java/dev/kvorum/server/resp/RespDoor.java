@@ -38,6 +38,9 @@ public final class RespDoor {
 
     private static final int REDIRECT_LOOK_MS = 250;
 
+    /** A stopping node does not wait for a client whose socket has taken nothing for so long. */
+    private static final int MAX_PAUSE_MS = 10_000;
+
     private final Vertx vertx;
     private final DoorSettings config;
     private final Commands commands;
@@ -116,15 +119,31 @@ public final class RespDoor {
     }
 
     /**
-     * Accepts no more connections, and answers the requests in flight. Closes the connections after {@code graceMs} at
-     * the latest.
+     * Accepts no more connections, and answers the requests in flight. Closes the connections after {@code graceMs}, or
+     * after {@code replyGraceMs} if their clients are still reading replies.
      */
-    public Future<Void> close(long graceMs) {
+    public Future<Void> close(long graceMs, long replyGraceMs) {
         loop.stop();
+        if (!servers.isEmpty()) {
+            loop.context().runOnContext(_ -> loop.after(Math.max(1, graceMs), this::closeAllButReaders));
+        }
         return Future.join(servers.stream()
-                        .map(server -> server.shutdown(graceMs, TimeUnit.MILLISECONDS))
+                        .map(server -> server.shutdown(Math.max(graceMs, replyGraceMs), TimeUnit.MILLISECONDS))
                         .toList())
                 .mapEmpty();
+    }
+
+    private void closeAllButReaders() {
+        for (RespConnection connection : List.copyOf(loop.connections())) {
+            if (connection.isSendingReplies(MAX_PAUSE_MS)) {
+                connection.endWhenAnswered();
+            } else {
+                connection.abort();
+            }
+        }
+        if (!loop.connections().isEmpty()) {
+            loop.after(MAX_PAUSE_MS / 10, this::closeAllButReaders);
+        }
     }
 
     /**

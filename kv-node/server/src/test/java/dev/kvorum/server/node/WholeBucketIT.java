@@ -11,10 +11,13 @@ import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.EventReader;
 import dev.kvorum.server.door.FakeUsers;
 import io.vertx.core.json.JsonObject;
+import java.io.OutputStream;
+import java.net.Socket;
 import java.net.http.HttpClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,7 +32,7 @@ class WholeBucketIT extends OnRealNodes {
 
     @Test
     void allDoorsObeyTheTraitsAndSeeTheWholeBucket() throws Exception {
-        start(Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000"));
+        start(Map.of("KVORUM_LOOPS", "1", "KVORUM_REQUEST_TIMEOUT_MS", "9000", "KVORUM_STOP_GRACE_MS", "1"));
         var traits = new BucketTraits(true, false, BucketTraits.MAX_PAIR_BYTES, false);
         nodes.buckets.add(BucketSettings.led("redis").with(traits));
         nodes.buckets.add(BucketSettings.led("large")
@@ -53,6 +56,7 @@ class WholeBucketIT extends OnRealNodes {
         int slot = Slots.slotOf("redis".getBytes(UTF_8));
         assertThat(ask(0, "redis", "CLUSTER INFO")).contains("kvorum_slot_redis:" + slot, "kvorum_slot_:" + slot);
         flushesAtOnceDeleteEachKeyOnce();
+        poppedListOutlivesItsLeaderAndDelaysTheStopOfItsClientsNode();
     }
 
     private void commandsKeepTheirPlaceInAPipeline(String bucket) {
@@ -267,6 +271,31 @@ class WholeBucketIT extends OnRealNodes {
         long before = deletions(1);
         eachOfSeveralFlushesLeavesNoKey();
         assertThat(deletions(1) - before).isEqualTo(keys);
+    }
+
+    private void poppedListOutlivesItsLeaderAndDelaysTheStopOfItsClientsNode() throws Exception {
+        List<String> push = List.of("RPUSH", "jobs", "j".repeat(1_000_000));
+        for (int length = 1; length <= 20; length++) {
+            assertThat(Redis.ask(nodes.host(0), 6379, List.of(List.of("KV.BUCKET", "large"), push))
+                            .getLast())
+                    .startsWith(":" + length);
+        }
+        NodeProcess first = nodes.server(0).process();
+        int shard = Objects.requireNonNull(first.founded()).ring().shardOf(Slots.slotOf("large".getBytes(UTF_8)));
+        int leader = first.home(shard).equals(nodes.id(0)) ? 0 : 1;
+        try (var client = new Socket(nodes.host(1 - leader), 6379)) {
+            client.setSoTimeout(30_000);
+            client.getOutputStream().write("KV.BUCKET large\r\nLPOP jobs 20\r\n".getBytes(UTF_8));
+            assertThat(client.getInputStream().readNBytes(10)).asString(UTF_8).isEqualTo("+OK\r\n*20\r\n");
+            nodes.stop(leader);
+            try (var idle = new Socket(nodes.host(1 - leader), 6379)) {
+                var _ = nodes.server(1 - leader).stop();
+                idle.setSoTimeout(30_000);
+                assertThat(idle.getInputStream().read()).isEqualTo(-1);
+            }
+            assertThat(client.getInputStream().transferTo(OutputStream.nullOutputStream()))
+                    .isEqualTo(20 * 1_000_012L);
+        }
     }
 
     private void eachOfSeveralFlushesLeavesNoKey() {

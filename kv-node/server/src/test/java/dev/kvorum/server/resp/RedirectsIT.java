@@ -97,7 +97,7 @@ class RedirectsIT extends RespTalk {
         try (RawSocket plain = new RawSocket(port)) {
             plain.send("PING\r\n").readThrough("+PONG\r\n");
             node.placeOn(1, 2);
-            fixture.run(() -> door.close(60_000));
+            fixture.run(() -> door.close(60_000, 0));
             assertThat(plain.readAll()).isEmpty();
         }
         assertThat(socket.isSilentFor(300)).isTrue();

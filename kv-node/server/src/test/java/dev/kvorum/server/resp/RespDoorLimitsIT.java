@@ -107,7 +107,7 @@ class RespDoorLimitsIT {
             silent.send("PING\r\n");
             assertThat(silent.read(7)).isEqualTo("+PONG\r\n");
             Future<?>[] closing = new Future<?>[1];
-            fixture.run(() -> closing[0] = door.close(10_000));
+            fixture.run(() -> closing[0] = door.close(10_000, 0));
             assertThat(silent.readAll()).isEmpty();
             fixture.run(fixture.requests::release);
             assertThat(asking.readAll()).isEqualTo("+OK\r\n");

@@ -88,7 +88,7 @@ public final class Pipeline {
 
     Pipeline(RespLoop loop, RespConnection connection) {
         this.loop = loop;
-        this.admitted = (request, sink) -> submitUnlessStopped(loop.requests().admitted(), request, sink);
+        this.admitted = (request, sink) -> submitUnlessStopped(connection.store, request, sink);
         this.connection = connection;
         this.caller = new Caller(loop.requests().gate());
     }

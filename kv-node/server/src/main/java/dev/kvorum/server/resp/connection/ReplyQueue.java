@@ -10,6 +10,7 @@ final class ReplyQueue {
     private @Nullable PendingReply first;
     private @Nullable PendingReply last;
     private int size;
+    long removed;
 
     ReplyQueue(CommandTimer timer) {
         this.timer = timer;
@@ -40,6 +41,7 @@ final class ReplyQueue {
             last = null;
         }
         size--;
+        removed++;
         timer.onWritten(done);
         done.onRemoved();
     }

@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.server.door.DoorBugs;
+import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.InputBuffer;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -10,6 +11,7 @@ import dev.kvorum.server.resp.wire.RespParser;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.net.NetSocketInternal;
+import java.util.function.BooleanSupplier;
 
 /**
  * The RESP connection of one client. Commands on the same key take effect in the order in which they were sent, and
@@ -34,6 +36,7 @@ public final class RespConnection {
     private final Intake intake;
     private final SocketEvents events;
     private final CommandFiles files;
+    final Requests store;
     private final Pipeline pipeline;
     private final Admission admission;
     private final Session session = new Session(this);
@@ -69,6 +72,7 @@ public final class RespConnection {
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
         this.output = new RespOutput(socket, client, loop, loop.onLoop(this::onDrained), this::abort);
+        this.store = loop.requests().admitted().ofConnection(this::owesPresentReplies);
         this.pipeline = new Pipeline(loop, this);
         this.intake = new Intake(socket, loop, output, this::lookAgain, pipeline::hasSeveralCommands);
         this.turnWait = new TurnWait(loop, parser, input, this::onDrained);
@@ -167,6 +171,18 @@ public final class RespConnection {
         boolean isServed = !ending && !held && !hasInput() && !events.hasUndelivered() && owed.isEmpty();
         boolean hasState = session.hasTransaction() || listening.waits();
         return lastReadMs <= ms && isServed && !hasState && !output.hasUnsent() && output.isFlushed();
+    }
+
+    /** Whether replies are on their way, and the socket has not refused them for this long. */
+    public boolean isSendingReplies(long pauseMs) {
+        return (output.hasUnsent() || !output.isFlushed() || !owed.isEmpty())
+                && output.stalledMs(loop.nowMs()) < pauseMs;
+    }
+
+    /** No reply leaves the queue while an earlier one is streamed. */
+    private BooleanSupplier owesPresentReplies() {
+        long last = owed.removed + owed.size();
+        return () -> !closed && (owed.removed < last || (owed.removed == last && !output.isFlushed()));
     }
 
     /** The node is stopping: closes the connection when everything that the client has sent is answered. */

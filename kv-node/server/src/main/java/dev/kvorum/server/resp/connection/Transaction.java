@@ -239,7 +239,7 @@ public final class Transaction {
         var program = new Operation.Program(ofPart, List.copyOf(watched.values()), Operation.Program.OnUnmet.GO_ON);
         var request = new ClientRequest(
                 asked.key(), program, asked.levels(), null, 0, asked.timeoutMs(), asked.id(), asked.explain(), 0);
-        connection.loop().requests().admitted().submit(request, sink);
+        connection.store.submit(request, sink);
     }
 
     private Reply shaped(ClientReply answer) {
