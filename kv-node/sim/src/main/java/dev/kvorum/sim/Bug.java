@@ -51,6 +51,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "groups",
             "eviction",
             "backup",
+            "connection",
             "leader",
             "transactions");
 
@@ -104,7 +105,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
      * bug gets only the mechanisms that the bug needs, because others would repair its damage and hide it.
      */
     static Healing healing(Scenario scenario, Flaws flaws, Dice dice) {
-        if (scenario == Scenario.QUEUE || scenario == Scenario.CACHE) {
+        if (scenario == Scenario.QUEUE || scenario == Scenario.CACHE || scenario == Scenario.CONNECTIONS) {
             return Healing.all(dice);
         }
         return switch (scenario == Scenario.LEADER && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
@@ -125,6 +126,9 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         }
         if (scenario == Scenario.CACHE) {
             return Healing.LeaderBucket.BESIDE_CACHES;
+        }
+        if (scenario == Scenario.CONNECTIONS) {
+            return Healing.LeaderBucket.BESIDE_REDIS;
         }
         boolean isWanted = scenario == Scenario.LEADER
                 || scenario == Scenario.FAILOVER
@@ -175,7 +179,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         return switch (scenario) {
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
-            case TRANSACTIONS -> new SeedRun(seed, scenario, flaws, trail);
+            case TRANSACTIONS, CONNECTIONS -> new SeedRun(seed, scenario, flaws, trail);
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, BACKUP, FAILOVER ->
                 new SeedRun(seed, scenario, flaws, trail);

@@ -254,7 +254,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onStore(Node node, Key key, KvObject object, long homeSinceUs) {
         world.trail().mix(object.digest());
-        if (world.isCached(key) || once.takes(key, object)) {
+        if (world.isCheckedApart(key) || once.takes(key, object)) {
             return;
         }
         if (world.isLed(key)) {
@@ -287,7 +287,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     public void onRemove(Node node, Key key, KvObject object) {
         if (world.isLed(key)) {
             led.onRemove(key, object);
-        } else if (!world.isCached(key)) {
+        } else if (!world.isCheckedApart(key)) {
             checker.onRemoved(key, object, clocks.latestMs());
         }
     }

@@ -9,8 +9,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.library.dependencies.Slice;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -204,6 +207,12 @@ final class Layers {
             .because("a package that cannot be understood alone is not a package")
             .allowEmptyShould(true);
 
+    static final ArchRule NO_CYCLES_IN_CONNECTIONS = slices().assignedFrom(new ConnectionFiles())
+            .should()
+            .beFreeOfCycles()
+            .because("parts that hold their connection are one object in many files")
+            .allowEmptyShould(true);
+
     /** All rules about dependencies, in reading order. */
     static final List<ArchRule> ALL = List.of(
             CORE_KNOWS_ONLY_THE_JDK,
@@ -224,7 +233,8 @@ final class Layers {
             STORAGE_STANDS_ON_CORE,
             LUA_STANDS_ON_CORE,
             TESTKIT_IS_NOT_SHIPPED,
-            NO_PACKAGE_CYCLES);
+            NO_PACKAGE_CYCLES,
+            NO_CYCLES_IN_CONNECTIONS);
 
     private Layers() {}
 
@@ -248,5 +258,20 @@ final class Layers {
 
     private static DescribedPredicate<Slice> are(java.util.function.Predicate<Slice> test, String name) {
         return DescribedPredicate.describe(name, test);
+    }
+
+    /** Makes a slice of each file in the node's packages named {@code connection}. */
+    private static final class ConnectionFiles implements SliceAssignment {
+        @Override
+        public SliceIdentifier getIdentifierOf(JavaClass type) {
+            return type.getPackageName().matches("dev[.]kvorum[.](core|server)[.].*connection")
+                    ? SliceIdentifier.of(type.getName().replaceFirst("[$].*", ""))
+                    : SliceIdentifier.ignore();
+        }
+
+        @Override
+        public String getDescription() {
+            return "the files of a connection";
+        }
     }
 }

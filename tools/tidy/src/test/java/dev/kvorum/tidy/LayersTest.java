@@ -141,6 +141,13 @@ class LayersTest {
         breaks(Layers.NO_PACKAGE_CYCLES);
     }
 
+    @Test
+    void thePartsOfAConnectionMayNotHoldIt() throws IOException {
+        planted.with("dev.kvorum.server.connection.Whole", "Part part;")
+                .with("dev.kvorum.server.connection.Part", "Whole whole;");
+        breaks(Layers.NO_CYCLES_IN_CONNECTIONS);
+    }
+
     private void breaks(ArchRule rule) throws IOException {
         JavaClasses classes = planted.compile();
         assertThatThrownBy(() -> rule.check(classes))

@@ -17,6 +17,7 @@ public final class Caller {
     private final Gate gate;
     private long begunBytes;
     private long reservedBytes;
+    private boolean isSuspended;
 
     public Caller(Gate gate) {
         this.gate = gate;
@@ -87,9 +88,26 @@ public final class Caller {
         resize(begunBytes, bytes);
     }
 
+    /** Takes this client's requests out of the queue, because they wait only for the client. Returns their size. */
+    public long suspend() {
+        gate.resize(queuedBytes(), 0);
+        isSuspended = true;
+        return begunBytes;
+    }
+
+    public void resume() {
+        gate.resize(queuedBytes(), begunBytes + reservedBytes);
+        isSuspended = false;
+    }
+
+    private long queuedBytes() {
+        return isSuspended ? 0 : begunBytes + reservedBytes;
+    }
+
     private void resize(long begun, long reserved) {
-        gate.resize(begunBytes + reservedBytes, begun + reserved);
+        long formerBytes = queuedBytes();
         begunBytes = begun;
         reservedBytes = reserved;
+        gate.resize(formerBytes, queuedBytes());
     }
 }

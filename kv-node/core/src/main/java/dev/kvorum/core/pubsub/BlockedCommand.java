@@ -110,6 +110,11 @@ public final class BlockedCommand {
         return topics;
     }
 
+    /** Whether a pop may have taken an element, or may yet take one. */
+    public boolean isInDoubt() {
+        return doubt != null;
+    }
+
     public boolean hasJoined() {
         return hasJoined;
     }

@@ -1,5 +1,6 @@
 package dev.kvorum.server.config;
 
+import dev.kvorum.core.node.connection.ConnectionLimits;
 import dev.kvorum.core.overload.GateConfig;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param respArrayElements the maximum number of elements in a RESP command, including its name.
  * @param respPipelineDepth the maximum number of unanswered commands on one connection, counted once per key; further
  *     ones stay in the socket. Deeper pipelines help distant clients, but use more memory.
+ * @param respPipelinePauseMs after a write has failed for a temporary reason in a bucket that keeps the order of
+ *     commands, later writes fail too until the client has sent nothing for so long, or five times as long if its
+ *     pipeline arrives in pieces. With 0, only those fail that arrive before the error has left.
  * @param outputBufferBytes the maximum size of unread replies on one RESP connection; its next commands wait. A larger
  *     buffer helps with large values, but costs memory for slow clients.
  * @param connections the maximum number of client connections per event loop and protocol. Further ones get an error
@@ -90,6 +94,9 @@ public record DoorConfig(
         @Setting(byDefault = "1024", least = 1, most = 65_536)
         int respPipelineDepth,
 
+        @Setting(byDefault = "50", unit = "ms", least = 0, most = 10_000, live = true)
+        int respPipelinePauseMs,
+
         @Setting(byDefault = "262144", unit = "bytes", least = 16_384, most = 67_108_864)
         int outputBufferBytes,
 
@@ -116,7 +123,8 @@ public record DoorConfig(
         @Setting(byDefault = "refuse") String whileUsersUnknown,
 
         @Setting(otherwise = "close in a Redis bucket or with crossSlot, and error otherwise") @Nullable
-        String respUnknownOutcome) {
+        String respUnknownOutcome)
+        implements ConnectionLimits {
 
     private static final int HTTP_IDLE_MS = 600_000;
     private static final Pattern ORIGIN =

@@ -2,6 +2,7 @@ package dev.kvorum.server.resp;
 
 import dev.kvorum.server.door.RespConnections.Report;
 import dev.kvorum.server.json.CommandJson.CloseOrder;
+import dev.kvorum.server.resp.connection.Acceptor;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.RespLoop;
 import io.vertx.core.Future;
@@ -28,10 +29,10 @@ public final class GradualClose {
     private int wanted;
     private int closed;
 
-    public GradualClose(RespLoop loop, CloseOrder order) {
-        this.loop = loop;
+    public GradualClose(Acceptor acceptor, CloseOrder order) {
+        this.loop = acceptor.loop();
         this.order = order;
-        left.addAll(loop.connections());
+        left.addAll(acceptor.connections());
         connections = left.size();
         left.removeIf(connection -> connection.client().routing().isByMap());
         candidates = left.size();
@@ -54,8 +55,7 @@ public final class GradualClose {
         long nowMs = loop.nowMs();
         long passedMs = Math.min(order.withinMs(), nowMs - begunMs);
         long due = Math.min(wanted, 1 + wanted * passedMs / order.withinMs());
-        left.removeIf(
-                connection -> !loop.connections().contains(connection) || (closed < due && close(connection, nowMs)));
+        left.removeIf(connection -> connection.machine().isClosed() || (closed < due && close(connection, nowMs)));
         int missing = Math.min(wanted - closed, left.size());
         if (missing == 0 || passedMs == order.withinMs()) {
             ended.complete(new Report(connections, connections - candidates, closed, missing));

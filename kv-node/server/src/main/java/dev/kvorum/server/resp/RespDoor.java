@@ -1,6 +1,6 @@
 package dev.kvorum.server.resp;
 
-import dev.kvorum.server.access.Visitors;
+import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.GatedRequests;
@@ -8,6 +8,7 @@ import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.resp.command.Commands;
+import dev.kvorum.server.resp.connection.Acceptor;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.RespLoop;
 import dev.kvorum.server.resp.tools.Tools;
@@ -46,7 +47,7 @@ public final class RespDoor {
     private final Commands commands;
     private final Tools tools;
     private final RespLoop loop;
-    private final Visitors visitors;
+    private final Acceptor acceptor;
     private final List<NetServer> servers = new CopyOnWriteArrayList<>();
 
     /**
@@ -58,10 +59,10 @@ public final class RespDoor {
     public RespDoor(Vertx vertx, DoorSettings config, GatedRequests requests, Tools tools, RequestMeter meter) {
         this.vertx = vertx;
         this.config = config;
-        this.visitors = tools.node.access().visitors("resp");
         this.commands = new Commands(tools, vertx);
         this.tools = tools;
-        this.loop = new RespLoop(vertx, config, requests, commands, meter);
+        this.loop = new RespLoop(vertx, config, requests, tools.node, meter);
+        this.acceptor = new Acceptor(loop, config, commands);
     }
 
     /**
@@ -71,8 +72,8 @@ public final class RespDoor {
      * @return the port, or the failure to listen, such as an address in use
      */
     public Future<Integer> listen(String host, int port) {
-        loop.start(visitors);
-        tools.add(loop);
+        acceptor.start();
+        tools.add(acceptor);
         return open(host, port, this::onNodeClient);
     }
 
@@ -93,8 +94,8 @@ public final class RespDoor {
         });
     }
 
-    RespLoop loop() {
-        return loop;
+    Acceptor acceptor() {
+        return acceptor;
     }
 
     private void onNodeClient(RespConnection connection, NetSocketInternal socket) {
@@ -103,7 +104,7 @@ public final class RespDoor {
 
     /** A node without shards keeps a cluster client until it has told it {@code MOVED}, or the grace time is over. */
     private void leaveOnceRedirected(RespConnection connection) {
-        if (loop.connections().contains(connection)
+        if (!connection.machine().isClosed()
                 && connection.client().routing().awaitsRedirect()
                 && commands.redirects().holdsNoShard()) {
             vertx.setTimer(REDIRECT_LOOK_MS, later -> leaveOnceRedirected(connection));
@@ -113,7 +114,7 @@ public final class RespDoor {
     }
 
     private Future<Integer> open(String host, int port, BiConsumer<RespConnection, NetSocketInternal> prepare) {
-        NetServer opened = Endpoints.respServer(vertx).connectHandler(socket -> loop.onConnection(socket, prepare));
+        NetServer opened = Endpoints.respServer(vertx).connectHandler(socket -> acceptor.onConnection(socket, prepare));
         servers.add(opened);
         return opened.listen(port, host).map(NetServer::actualPort);
     }
@@ -123,7 +124,7 @@ public final class RespDoor {
      * after {@code replyGraceMs} if their clients are still reading replies.
      */
     public Future<Void> close(long graceMs, long replyGraceMs) {
-        loop.stop();
+        acceptor.stop();
         if (!servers.isEmpty()) {
             loop.context().runOnContext(_ -> loop.after(Math.max(1, graceMs), this::closeAllButReaders));
         }
@@ -134,14 +135,14 @@ public final class RespDoor {
     }
 
     private void closeAllButReaders() {
-        for (RespConnection connection : List.copyOf(loop.connections())) {
-            if (connection.isSendingReplies(MAX_PAUSE_MS)) {
-                connection.endWhenAnswered();
+        for (RespConnection connection : List.copyOf(acceptor.connections())) {
+            if (connection.machine().isSendingReplies(MAX_PAUSE_MS)) {
+                connection.tell(Connection::stop);
             } else {
                 connection.abort();
             }
         }
-        if (!loop.connections().isEmpty()) {
+        if (!acceptor.connections().isEmpty()) {
             loop.after(MAX_PAUSE_MS / 10, this::closeAllButReaders);
         }
     }

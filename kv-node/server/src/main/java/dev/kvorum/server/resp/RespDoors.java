@@ -1,8 +1,9 @@
 package dev.kvorum.server.resp;
 
 import dev.kvorum.server.door.RespConnections;
+import dev.kvorum.server.door.RespConnections.Report;
 import dev.kvorum.server.json.CommandJson.CloseOrder;
-import dev.kvorum.server.resp.connection.RespLoop;
+import dev.kvorum.server.resp.connection.Acceptor;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -14,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 /** The RESP doors of all event loops, among which it divides an order to close connections. */
 public final class RespDoors implements RespConnections {
 
-    private final List<RespLoop> loops = new CopyOnWriteArrayList<>();
+    private final List<Acceptor> loops = new CopyOnWriteArrayList<>();
     private Future<Report> closing = Future.succeededFuture(Report.NONE);
 
     /** Adds a door that listens. May be called from any thread. */
     public void add(RespDoor door) {
-        loops.add(door.loop());
+        loops.add(door.acceptor());
     }
 
     @Override
@@ -27,7 +28,7 @@ public final class RespDoors implements RespConnections {
         if (!closing.isComplete()) {
             return null;
         }
-        List<RespLoop> all = List.copyOf(loops);
+        List<Acceptor> all = List.copyOf(loops);
         List<Future<GradualClose>> parts = all.stream()
                 .map(loop -> on(loop, () -> Future.succeededFuture(new GradualClose(loop, order))))
                 .toList();
@@ -36,7 +37,7 @@ public final class RespDoors implements RespConnections {
     }
 
     /** Rounds the running sum, because with one connection on each loop any share would round up to all. */
-    private static Future<Report> run(List<RespLoop> loops, List<GradualClose> parts, int percent) {
+    private static Future<Report> run(List<Acceptor> loops, List<GradualClose> parts, int percent) {
         List<Future<Report>> reports = new ArrayList<>();
         int candidates = 0;
         for (int i = 0; i < parts.size(); i++) {
@@ -49,9 +50,9 @@ public final class RespDoors implements RespConnections {
         return Future.all(reports).map(done -> done.<Report>list().stream().reduce(Report.NONE, Report::plus));
     }
 
-    private static <T> Future<T> on(RespLoop loop, Supplier<Future<T>> work) {
+    private static <T> Future<T> on(Acceptor acceptor, Supplier<Future<T>> work) {
         Promise<T> done = Promise.promise();
-        loop.context().runOnContext(_ -> work.get().onComplete(done));
+        acceptor.loop().context().runOnContext(_ -> work.get().onComplete(done));
         return done.future();
     }
 }

@@ -9,7 +9,6 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.Refused;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.SequencedSet;
 
 /**
@@ -56,11 +55,6 @@ public final class TransactionKeys {
         return sizeBytes + (long) WORD_BYTES * words;
     }
 
-    /** The keys that a step names. A call may name none, and then fits into any unit. */
-    public static List<Key> keysOf(Step step) {
-        return step.operation() instanceof Operation.Call call ? call.keys() : List.of(step.key());
-    }
-
     /** Counts a step, or refuses it. */
     public void add(Step step) {
         add(step, "");
@@ -78,7 +72,7 @@ public final class TransactionKeys {
 
     private void add(Step step, String otherRemedy) {
         requireOneUnit(step);
-        if (!keys.isEmpty() && !keysOf(step).isEmpty() && !isShared(bucket, keys.getFirst(), step.key())) {
+        if (!keys.isEmpty() && !step.namedKeys().isEmpty() && !isShared(bucket, keys.getFirst(), step.key())) {
             throw crossSlot(remedy("transaction") + otherRemedy);
         }
         count(step);
@@ -88,7 +82,7 @@ public final class TransactionKeys {
         if (step.key().baseBucket() != bucket.number()) {
             throw crossSlot("the keys of a transaction must be in one bucket; send a transaction for each");
         }
-        for (Key key : keysOf(step)) {
+        for (Key key : step.namedKeys()) {
             if (!isShared(bucket, step.key(), key)) {
                 throw crossSlot(remedy("command"));
             }
@@ -117,7 +111,7 @@ public final class TransactionKeys {
 
     private void count(Step step) {
         int bytes = bytesOf(step);
-        keys.addAll(keysOf(step));
+        keys.addAll(step.namedKeys());
         if (keys.size() > bounds.keys() || steps == bounds.steps() || sizeBytes + bytes > bounds.changeBytes()) {
             throw tooLarge(bounds);
         }

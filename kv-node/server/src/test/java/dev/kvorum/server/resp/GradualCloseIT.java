@@ -41,7 +41,7 @@ class GradualCloseIT extends RespTalk {
         assertThat(close(new CloseOrder(50, 500, 0))).isEqualTo(new Report(10, 0, 5, 0));
 
         assertThat(System.nanoTime() - beginNs).isGreaterThan(390_000_000L);
-        fixture.waitUntil("five are open", () -> door.loop().connections().size() == 5);
+        fixture.waitUntil("five are open", () -> door.acceptor().connections().size() == 5);
     }
 
     @Test

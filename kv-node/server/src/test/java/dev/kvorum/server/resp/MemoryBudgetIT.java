@@ -9,7 +9,7 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.memory.Budget;
-import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.Future;
 import java.io.UncheckedIOException;
@@ -143,7 +143,7 @@ class MemoryBudgetIT {
             fixture.waitUntilHeld(1);
         }
         try (RawSocket second = new RawSocket(port)) {
-            assertThat(second.send(mset(450)).readThrough("\r\n")).isEqualTo("-" + RespConnection.NO_ROOM + "\r\n");
+            assertThat(second.send(mset(450)).readThrough("\r\n")).isEqualTo("-" + ErrorLines.NO_ROOM + "\r\n");
             fixture.run(fixture.requests::release);
             assertThat(second.send(mset(450)).read(5)).isEqualTo("+OK\r\n");
         }

@@ -195,7 +195,7 @@ class RespDoorIT extends RespTalk {
     }
 
     @Test
-    void theCloseAtAnUnknownOutcomeWaitsForWritesInFlight() {
+    void theCloseAtAnUnknownOutcomeWaitsForWritesInFlightAndDeliversTheirReplies() {
         try (RawSocket client = new RawSocket(closingPort())) {
             fixture.run(fixture.requests::hold);
             client.send("PING\r\nINCR b\r\nSET k 500\r\n");
@@ -203,7 +203,7 @@ class RespDoorIT extends RespTalk {
             fixture.run(fixture.requests::releaseOldest);
             assertThat(client.isSilentFor(100)).isTrue();
             fixture.run(fixture.requests::release);
-            assertThat(client.readAll()).isEmpty();
+            assertThat(client.readAll()).startsWith("-NOQUORUM").endsWith("\r\n+OK\r\n");
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
-import dev.kvorum.server.resp.connection.RespConnection;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import io.vertx.core.Future;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
@@ -91,7 +91,7 @@ class RespDoorLimitsIT {
                     .isTrue();
             try (RawSocket second = new RawSocket(port)) {
                 second.send("*71\r\n$4\r\nMSET\r\n" + ("$10240\r\n" + "v".repeat(10_240) + "\r\n").repeat(70));
-                assertThat(second.readThrough("\r\n")).isEqualTo("-" + RespConnection.NO_ROOM + "\r\n");
+                assertThat(second.readThrough("\r\n")).isEqualTo("-" + ErrorLines.NO_ROOM + "\r\n");
             }
         }
     }

@@ -7,6 +7,7 @@ import dev.kvorum.core.leader.KeptJournal;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.connection.ConnectionRun;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.load.LoadSettings;
 import dev.kvorum.sim.swarm.Scenario;
@@ -38,6 +39,7 @@ public final class LeaderRun {
     private final @Nullable Failovers failovers;
     private final @Nullable QueueClients queue;
     private final @Nullable ListingClients listings;
+    private final @Nullable ConnectionRun connections;
     private final TransactionRun transactions;
     private final Histories histories;
     private final ExpirySubscriber subscriber;
@@ -55,6 +57,7 @@ public final class LeaderRun {
         journals = new JournalChecker(world, ledgers, histories, transactions.commits);
         clients = new LeaderClients(world, load, ledgers, journals, dice.split());
         queue = scenario == Scenario.QUEUE ? new QueueClients(world, excusedUntilUs, dice.split()) : null;
+        connections = scenario == Scenario.CONNECTIONS ? new ConnectionRun(world, excusedUntilUs, dice.split()) : null;
         ambushes = scenario == Scenario.LEADER || queue != null || scenario == Scenario.TRANSACTIONS
                 ? new Ambushes(world, dice.split())
                 : null;
@@ -85,6 +88,9 @@ public final class LeaderRun {
         }
         if (listings != null) {
             listings.begin();
+        }
+        if (connections != null) {
+            connections.begin();
         }
         if (world.isCrossSlot() && queue == null) {
             transactions.begin(
@@ -136,6 +142,9 @@ public final class LeaderRun {
         if (listings != null) {
             listings.stop();
         }
+        if (connections != null) {
+            connections.stop();
+        }
         clients.stop();
         transactions.stop();
         watchers.forEach(Watcher::calmDown);
@@ -149,6 +158,9 @@ public final class LeaderRun {
         if (listings != null) {
             listings.finish(newest);
         }
+        if (connections != null) {
+            connections.finish(newest);
+        }
         transactions.finish(newest);
         if (hasBegun) {
             new Aftermath(world, newest, ledgers, clients, dice).run(watchers, subscriber);
@@ -158,7 +170,10 @@ public final class LeaderRun {
     }
 
     public int succeeded() {
-        return clients.succeeded() + transactions.succeeded() + (queue == null ? 0 : queue.succeeded());
+        return clients.succeeded()
+                + transactions.succeeded()
+                + (queue == null ? 0 : queue.succeeded())
+                + (connections == null ? 0 : connections.succeeded());
     }
 
     public void onSynced(Node node, List<Note> journal) {

@@ -24,7 +24,7 @@ public final class Draw {
             case LEADER -> leader(flaws, dice);
             case TRANSACTIONS -> transactions(flaws, dice);
             case QUEUE -> queue(flaws, dice);
-            case CACHE -> cache(flaws, dice);
+            case CACHE, CONNECTIONS -> cache(flaws, dice);
             case FAILOVER -> failover(flaws, dice);
             case QUIET -> quiet(flaws, dice);
             default -> usual(scenario, flaws, dice);

@@ -42,6 +42,9 @@ import java.util.Locale;
  * <p>{@link #TRANSACTIONS} has the faults of {@link #LEADER}, more shards, and busy transactions across slots. A fifth
  * of the seeds of the other scenarios with data have such transactions too.
  *
+ * <p>{@link #CONNECTIONS} has the faults of {@link #QUEUE}, and clients that pipeline, read slowly and are killed.
+ * Every 32nd seed of {@link #SWARM} runs it, unless a bug is planted.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -73,6 +76,7 @@ public enum Scenario {
     FAILOVER,
     CACHE,
     TRANSACTIONS,
+    CONNECTIONS,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
@@ -93,7 +97,8 @@ public enum Scenario {
             case ROWS -> rows();
             case HINTS -> EnumSet.of(Fault.KILL, Fault.PAUSE, Fault.SPLIT, Fault.BREAK_LINK, Fault.SLOW_DISK);
             case REPAIR -> allUpTo(Fault.ACCEPT_LOSS);
-            case RING, SCAN, DISCARD, LEADER, QUEUE, BACKUP, CACHE, TRANSACTIONS -> allUpTo(Fault.SPLIT_SHARDS);
+            case RING, SCAN, DISCARD, LEADER, QUEUE, BACKUP, CACHE, TRANSACTIONS, CONNECTIONS ->
+                allUpTo(Fault.SPLIT_SHARDS);
             case TAKEOVER -> EnumSet.of(Fault.BRIEF_PAUSE, Fault.ISOLATION, Fault.NEW_LEVELS);
             case QUIET -> EnumSet.of(Fault.KILL_THEN_POWER);
             case FULL -> EnumSet.of(Fault.FULL_DISK);
@@ -173,6 +178,9 @@ public enum Scenario {
         }
         if (this == SWARM && hasNoBug && seed % 32 == 15) {
             return CACHE;
+        }
+        if (this == SWARM && hasNoBug && seed % 32 == 31) {
+            return CONNECTIONS;
         }
         return this == SWARM && seed % 4 == 2 ? REPAIR : this;
     }

@@ -35,6 +35,8 @@ public record Healing(
         CROSS_SLOT,
         /** Founded together with buckets that evict keys, and one whose keys are listed. */
         BESIDE_CACHES,
+        /** Founded together with a Redis bucket. */
+        BESIDE_REDIS,
         /** Declared amid the faults, when sweeps and moves may be running. */
         DECLARED
     }

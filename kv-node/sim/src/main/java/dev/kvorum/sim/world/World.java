@@ -183,6 +183,7 @@ public final class World extends SimulatedWorld {
                         first,
                         led.with(new BucketTraits(false, false, BucketTraits.MAX_PAIR_BYTES, true)
                                 .with(CrossSlot.ORDER_BY_CONNECTION)));
+            case BESIDE_REDIS -> List.of(first, led, BucketSettings.redis("redis"));
             case BESIDE_CACHES ->
                 List.of(
                         first,
@@ -201,8 +202,11 @@ public final class World extends SimulatedWorld {
         return bucket.with(BucketTraits.STANDARD.limitedTo(new CacheLimit(maxBytes, policy)));
     }
 
-    public boolean isCached(Key key) {
-        return healing.leaderBucket() == Healing.LeaderBucket.BESIDE_CACHES && key.baseBucket() > leaderBucket();
+    /** Whether the key's bucket is a cache or a Redis bucket, whose own clients check it. */
+    public boolean isCheckedApart(Key key) {
+        return key.baseBucket() > leaderBucket()
+                && key.baseBucket() < document.buckets().size()
+                && leaderBucket() >= 0;
     }
 
     /** The number of the run's leader bucket; -1 if it has none. */

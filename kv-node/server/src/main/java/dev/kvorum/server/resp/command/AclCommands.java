@@ -58,7 +58,7 @@ final class AclCommands {
                 ? " nopass ~* &*"
                 : user.rights().onKeys().stream()
                         .filter(right ->
-                                right.bucket().equals(connection.session().bucketName()))
+                                right.bucket().equals(connection.choices().bucketName()))
                         .map(AclCommands::rule)
                         .collect(Collectors.joining());
     }

@@ -5,9 +5,9 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.Choices;
+import dev.kvorum.server.resp.connection.Choices.Selection;
 import dev.kvorum.server.resp.connection.RespConnection;
-import dev.kvorum.server.resp.connection.Session;
-import dev.kvorum.server.resp.connection.Session.Selection;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.value.RequestLevels;
@@ -35,43 +35,43 @@ final class BucketCommands {
     /** The name holds even if it is refused, so that pipelined commands fail too, and reach no other bucket. */
     void bucket(RespConnection connection, Arguments arguments) {
         BucketName name = name(arguments);
-        Session session = connection.session();
-        session.select(new Selection(name.bucket(), name.database(), BucketSettings.NO_DATABASE));
-        session.use(name);
+        Choices choices = connection.choices();
+        choices.select(new Selection(name.bucket(), name.database(), BucketSettings.NO_DATABASE));
+        choices.use(name);
         Permissions.requireAny(name.bucket(), "bucket " + name.bucket(), connection, arguments);
         CurrentRing.Bucket bucket = keys.bucket(connection);
         int shown = bucket.isRedis() ? bucket.database() : bucket.settings().database();
-        session.select(new Selection(name.bucket(), name.database(), shown));
+        choices.select(new Selection(name.bucket(), name.database(), shown));
         connection.reply(Reply.OK);
     }
 
     /** Clients send {@code SELECT 0} unasked, so it must leave a user in its default bucket. */
     void select(RespConnection connection, Arguments arguments) {
         long number = arguments.number(1);
-        Session session = connection.session();
-        String kept = session.keepsToDatabases() ? session.selection().bucket() : null;
+        Choices choices = connection.choices();
+        String kept = choices.keepsToDatabases() ? choices.selection().bucket() : null;
         if (number == 0) {
-            session.select(new Selection(kept, BucketSettings.NO_DATABASE, 0));
+            choices.select(new Selection(kept, BucketSettings.NO_DATABASE, 0));
         } else {
             CurrentRing.Bucket bucket = selectable(connection, number);
             Permissions.requireAny(bucket.name(), "database " + number, connection, arguments);
-            session.select(
+            choices.select(
                     bucket.isRedis()
                             ? new Selection(kept, bucket.database(), bucket.database())
                             : new Selection(bucket.name(), BucketSettings.NO_DATABASE, (int) number));
         }
-        session.reply(Reply.OK);
+        connection.session().reply(Reply.OK);
     }
 
     /** Whether this {@code SELECT} begins in a Redis bucket and cannot leave it, so that a transaction may hold it. */
     static boolean keepsToRedisBucket(RespConnection connection, Arguments arguments) {
-        CurrentRing founded = connection.session().founded();
+        CurrentRing founded = connection.choices().founded();
         CurrentRing.Bucket present =
-                founded == null ? null : connection.session().bucket(founded);
+                founded == null ? null : connection.choices().bucket(founded);
         if (founded == null || present == null || !present.isRedis()) {
             return false;
         }
-        return connection.session().selectable(founded).entrySet().stream()
+        return connection.choices().selectable(founded).entrySet().stream()
                 .filter(each -> each.getKey().toString().equals(arguments.text(1)))
                 .allMatch(each -> each.getValue().number() == present.number());
     }
@@ -79,11 +79,11 @@ final class BucketCommands {
     private CurrentRing.Bucket selectable(RespConnection connection, long number) {
         boolean isInRange = number >= 0 && number < BucketSettings.DATABASES;
         CurrentRing.Bucket bucket =
-                connection.session().selectable(keys.founded()).get(isInRange ? (int) number : -1);
+                connection.choices().selectable(keys.founded()).get(isInRange ? (int) number : -1);
         if (bucket == null) {
             String reason = "; no bucket has database: " + number + (isInRange ? BucketTraits.REDIS_REMEDY : "");
             throw new Refusal(
-                    "ERR DB index is out of range" + (connection.session().keepsToDatabases() ? "" : reason));
+                    "ERR DB index is out of range" + (connection.choices().keepsToDatabases() ? "" : reason));
         }
         return bucket;
     }
@@ -97,7 +97,7 @@ final class BucketCommands {
         if (bucket != null) {
             chosen.check(bucket);
         }
-        connection.session().setLevels(chosen);
+        connection.choices().setLevels(chosen);
         connection.reply(Reply.OK);
     }
 }

@@ -13,9 +13,9 @@ import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.command.SlotView.Master;
 import dev.kvorum.server.resp.connection.Arguments;
+import dev.kvorum.server.resp.connection.LaterReply;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
-import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.scan.HomeWalkers;
 import dev.kvorum.server.resp.wire.Endpoint;
@@ -53,7 +53,7 @@ final class ClusterCommands {
 
     void cluster(RespConnection connection, Arguments arguments) {
         String subcommand = arguments.word(1);
-        if (connection.session().isSingleServer()) {
+        if (connection.choices().isSingleServer()) {
             requireOwnClient(subcommand, connection.client());
         }
         switch (subcommand + ' ' + (arguments.count() - 2)) {
@@ -107,7 +107,7 @@ final class ClusterCommands {
         }
         SlotView view = SlotView.of(founded.ring(), node);
         List<String> names = founded.ring().nodes().stream().map(RingNode::host).toList();
-        PendingReply.Later slot = connection.replyLater();
+        LaterReply slot = connection.replyLater();
         hosts.addresses(connection, names)
                 .map(addresses -> shown.apply(view, addresses))
                 .onSuccess(reply -> connection.answered(slot, reply))
@@ -197,7 +197,7 @@ final class ClusterCommands {
         Ring ring = founded == null ? null : founded.ring();
         int nodes = ring == null ? 0 : client.isAtEndpoint() ? 1 : ring.nodes().size();
         long epoch = ring == null ? 0 : client.isAtEndpoint() ? 1 : ring.epoch();
-        return "cluster_enabled:" + (connection.session().isSingleServer() ? 0 : 1) + "\r\n"
+        return "cluster_enabled:" + (connection.choices().isSingleServer() ? 0 : 1) + "\r\n"
                 + "cluster_state:" + (served == Slots.COUNT ? "ok" : "fail") + "\r\n"
                 + "cluster_slots_assigned:" + assigned + "\r\n"
                 + "cluster_slots_ok:" + served + "\r\n"

@@ -113,7 +113,7 @@ final class CommandReplies {
     /** {@code COMMAND GETKEYSANDFLAGS}. */
     static Reply keysAndFlags(CommandTable table, Arguments asked) {
         int[] places = places(table, asked);
-        Command command = Objects.requireNonNull(asked.find(table));
+        Command command = Objects.requireNonNull(table.find(asked));
         List<Answer> keys = new ArrayList<>();
         for (int key = 0; key < places.length; key++) {
             Stream<Answer> flags =
@@ -136,7 +136,7 @@ final class CommandReplies {
     }
 
     private static int[] places(CommandTable table, Arguments asked) {
-        Command command = asked.find(table);
+        Command command = table.find(asked);
         if (command == null) {
             throw new Refusal("ERR Invalid command specified");
         }

@@ -7,7 +7,6 @@ import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketTraits;
-import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Admission;
@@ -53,7 +52,6 @@ public final class Commands implements Interpreter {
     private static final int MAX_KEYLESS_BYTES = 131_072;
 
     private final NodeView node;
-    private final SlowLog slowLog;
     private final Monitors monitors;
     private final Redirects redirects;
     private final CommandTable table;
@@ -61,7 +59,7 @@ public final class Commands implements Interpreter {
     public Commands(Tools tools, Vertx vertx) {
         this.node = tools.node;
         this.monitors = tools.monitors;
-        this.slowLog = node.access().slowLog();
+
         HostNames hosts = new HostNames(vertx);
         this.redirects = new Redirects(node, hosts);
         KeyCommands keys = new KeyCommands(node);
@@ -205,16 +203,6 @@ public final class Commands implements Interpreter {
     }
 
     @Override
-    public SlowLog slowLog() {
-        return slowLog;
-    }
-
-    @Override
-    public NodeView node() {
-        return node;
-    }
-
-    @Override
     public int argumentMostBytes() {
         CurrentRing founded = node.founded();
         return Stream.ofNullable(founded)
@@ -233,12 +221,12 @@ public final class Commands implements Interpreter {
 
     @Override
     public void run(RespConnection connection, Arguments arguments) {
-        connection.session().onCommand();
-        Command command = arguments.find(table);
+
+        Command command = table.find(arguments);
         if (command != null && Prefixes.mayBeOne(command)) {
             Prefixes prefixes = new Prefixes();
             Arguments rest = prefixes.take(arguments);
-            dispatch(rest.find(table), prefixes, connection, rest);
+            dispatch(table.find(rest), prefixes, connection, rest);
         } else {
             dispatch(command, null, connection, arguments);
         }
@@ -258,7 +246,7 @@ public final class Commands implements Interpreter {
             }
             carryOut(command, connection, arguments);
         } catch (Refusal | Refused refusal) {
-            connection.session().timer().reject(fullName(command, arguments));
+            connection.timer().reject(fullName(command, arguments));
             Transactions.onRefused(command, connection.session());
             throw refusal instanceof Refused shared ? new Refusal(ErrorLines.of(shared.problem())) : refusal;
         } catch (CommandError error) {
@@ -294,7 +282,9 @@ public final class Commands implements Interpreter {
 
     private void begin(Command command, RespConnection connection, Arguments arguments) {
         connection.client().onCommand(command.name());
-        connection.session().timer().begin(fullName(command, arguments));
+        connection
+                .timer()
+                .begin(fullName(command, arguments), connection.pipeline().turnNs());
         monitors.onCommand(connection, command, arguments);
     }
 

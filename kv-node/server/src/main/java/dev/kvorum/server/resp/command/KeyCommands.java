@@ -42,7 +42,7 @@ final class KeyCommands {
     CurrentRing.Bucket bucket(RespConnection connection) {
         CurrentRing.Bucket bucket = bucketOf(connection, founded());
         if (bucket == null) {
-            BucketName name = connection.session().named(founded());
+            BucketName name = connection.choices().named(founded());
             throw new Refusal("ERR bucket_unknown there is no bucket " + name + "; " + name.remedy("create it"));
         }
         return bucket;
@@ -50,7 +50,7 @@ final class KeyCommands {
 
     /** Like {@link #bucket}, but null if the bucket does not exist. */
     static CurrentRing.@Nullable Bucket bucketOf(RespConnection connection, CurrentRing founded) {
-        return connection.session().bucket(founded);
+        return connection.choices().bucket(founded);
     }
 
     Command.Handler handler(Spec spec, PlainCommand command) {

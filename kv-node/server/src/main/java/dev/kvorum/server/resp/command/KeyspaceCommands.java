@@ -16,7 +16,7 @@ import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.HomeKeys.Answer;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.resp.connection.PendingReply;
+import dev.kvorum.server.resp.connection.LaterReply;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.scan.ByVisibleKeys;
 import dev.kvorum.server.resp.scan.ClusterWalk;
@@ -92,7 +92,7 @@ final class KeyspaceCommands {
                 || (arguments.count() == 2 && !arguments.word(1).matches("a?sync"))) {
             throw new Refusal("ERR syntax error");
         }
-        if (connection.session().options().id() != null) {
+        if (connection.choices().options().id() != null) {
             throw new Refusal("ERR bad_request KV.ONCE takes a write that names its keys, or EXEC");
         }
         CurrentRing.Bucket bucket = keys.bucket(connection);
@@ -100,11 +100,10 @@ final class KeyspaceCommands {
                 arguments.word(0).equals("flushall") ? bucket.databases() : List.of(bucket);
         User user = connection.admission().visitor().user();
         if (connection.session().admit(bucket, Translation.DELETE)) {
-            answerAlone(
-                    connection,
-                    () -> clear(connection, databases, user)
-                            .onFailure(_ -> connection.pipeline().onWriteFailed(bucket, Gate.REFUSAL))
-                            .map(Reply.OK));
+            Supplier<Future<Reply>> flush = () -> clear(connection, databases, user)
+                    .onFailure(_ -> connection.pipeline().onRefused(bucket.settings(), Gate.REFUSAL))
+                    .map(Reply.OK);
+            connection.listening().writeAlone(bucket, () -> end(connection, flush));
         }
     }
 
@@ -210,9 +209,11 @@ final class KeyspaceCommands {
         Supplier<Future<Reply>> scan = () -> pages.of(walk.visible())
                 .page(walk, from, ScanPages.limitFor(options))
                 .compose(page -> chosen(page, options, walk));
-        answer(
-                connection,
-                walk.visible().bucket().isOneUnit() ? connection.pipeline().alone(scan) : scan.get());
+        if (walk.visible().bucket().isOneUnit()) {
+            answerAlone(connection, scan);
+        } else {
+            answer(connection, scan.get());
+        }
     }
 
     private ClusterWalk walk(RespConnection connection) {
@@ -243,19 +244,26 @@ final class KeyspaceCommands {
     }
 
     private void answerAlone(RespConnection connection, Supplier<Future<Reply>> command) {
-        answer(connection, connection.pipeline().alone(command));
+        connection.listening().runAlone(() -> end(connection, command));
+    }
+
+    private void end(RespConnection connection, Supplier<Future<Reply>> command) {
+        Future.succeededFuture()
+                .compose(_ -> command.get())
+                .otherwise((Throwable failure) -> error(connection, failure))
+                .onSuccess(connection.listening()::end);
     }
 
     private void answer(RespConnection connection, Future<Reply> asked) {
-        PendingReply.Later pending = connection.replyLater();
-        asked.onSuccess(reply -> connection.answered(pending, reply)).onFailure(failure -> {
-            if (node.standing().state() == NodeStanding.State.RETIRED) {
-                // After an error the client would try again on this connection, and fail again.
-                connection.breakOff();
-            } else {
-                connection.answered(pending, Reply.error(line(failure)));
-            }
-        });
+        LaterReply pending = connection.replyLater();
+        asked.otherwise((Throwable failure) -> error(connection, failure))
+                .onSuccess(reply -> connection.answered(pending, reply));
+    }
+
+    /** On a node that has left, the client would try again on this connection, and fail again. */
+    private Reply error(RespConnection connection, Throwable failure) {
+        Reply error = Reply.error(line(failure));
+        return node.standing().state() == NodeStanding.State.RETIRED ? connection.closingOr(error) : error;
     }
 
     private static String line(Throwable failure) {

@@ -24,7 +24,7 @@ final class Permissions {
             return;
         }
         Rights rights = user.rights();
-        String bucket = Objects.requireNonNull(connection.session().bucketName());
+        String bucket = Objects.requireNonNull(connection.choices().bucketName());
         boolean isAllowed = switch (need) {
             case NOTHING, LOGIN -> true;
             case LIST -> !rights.prefixes(Access.READ, bucket).isEmpty();

@@ -48,19 +48,20 @@ final class Prefixes {
         if (bucket != null) {
             Need need = command.needs().given(arguments);
             require(need != Need.NOTHING && need != Need.LOGIN, "KV.BUCKET name", "a command on keys", command);
-            connection.session().use(bucket);
+            connection.choices().use(bucket);
+            connection.choices().share();
         }
         if (id != null) {
             require(isExec || command.flags().contains("write"), "KV.ONCE id", "a write or EXEC", command);
             connection
-                    .session()
+                    .choices()
                     .use(options ->
                             options.withId(connection.admission().visitor().user(), id));
         }
         if (explain) {
             boolean hasKeys = command.hasKeys() && !command.name().equals("watch");
             require(isExec || hasKeys, "KV.EXPLAIN", "a read, a write or EXEC", command);
-            connection.session().use(Options::explained);
+            connection.choices().use(Options::explained);
         }
     }
 

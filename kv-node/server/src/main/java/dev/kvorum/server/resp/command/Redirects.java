@@ -9,7 +9,7 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Identity;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.resp.connection.Arguments;
-import dev.kvorum.server.resp.connection.PendingReply;
+import dev.kvorum.server.resp.connection.LaterReply;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
@@ -56,7 +56,7 @@ public final class Redirects {
             watch(routing, founded.ring(), founded.ring().shardOf(slot), identity.id());
             return false;
         }
-        return !connection.session().isSingleServer() && sendHome(connection, slot, founded.ring(), identity.id());
+        return !connection.choices().isSingleServer() && sendHome(connection, slot, founded.ring(), identity.id());
     }
 
     private boolean sendHome(RespConnection connection, int slot, Ring ring, NodeId self) {
@@ -103,7 +103,7 @@ public final class Redirects {
 
     private void answer(RespConnection connection, int slot, RingNode home, Ring ring) {
         connection.client().routing().onRedirected();
-        PendingReply.Later pending = connection.replyLater();
+        LaterReply pending = connection.replyLater();
         hosts.addresses(connection, ring.nodes().stream().map(RingNode::host).toList())
                 .map(addresses -> addresses.getOrDefault(home.host(), home.host()))
                 .otherwise(home.host())

@@ -136,7 +136,7 @@ final class ScriptCommands {
         if (text != null) {
             all.set(0, words.name().replace("SHA", "").getBytes(UTF_8));
             all.set(1, text);
-        } else if (connection.session().options().id() != null) {
+        } else if (connection.choices().options().id() != null) {
             // A receipt holds a hash of the words, so all attempts must travel in the same form.
             throw Scripts.unknown();
         }

@@ -138,7 +138,7 @@ final class Settings {
         CurrentRing founded = node.founded();
         return founded == null
                 ? 1
-                : 1 + connection.session().selectable(founded).keySet().stream().reduce(0, Math::max);
+                : 1 + connection.choices().selectable(founded).keySet().stream().reduce(0, Math::max);
     }
 
     private Map<String, String> settings(RespConnection connection) {
@@ -146,7 +146,7 @@ final class Settings {
         CurrentRing.Bucket bucket = founded == null ? null : KeyCommands.bucketOf(connection, founded);
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("appendonly", "yes");
-        settings.put("cluster-enabled", connection.session().isSingleServer() ? "no" : "yes");
+        settings.put("cluster-enabled", connection.choices().isSingleServer() ? "no" : "yes");
         settings.put("databases", Integer.toString(databases(connection)));
         settings.put("latency-monitor-threshold", "0");
         settings.put("maxclients", Integer.toString(connection.loop().config().connections()));

@@ -103,7 +103,7 @@ final class Transactions {
         }
         byte[][] named = new byte[arguments.count() - 1][];
         Arrays.setAll(named, i -> arguments.key(i + 1));
-        connection.session().transaction().watch(keys.bucket(connection), named);
+        connection.session().watch(keys.bucket(connection), named);
     }
 
     void unwatch(RespConnection connection, Arguments arguments) {

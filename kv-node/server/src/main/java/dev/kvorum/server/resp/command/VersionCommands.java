@@ -93,7 +93,7 @@ final class VersionCommands {
         }
         Target target = target(connection, arguments, named);
         connection
-                .session()
+                .choices()
                 .use(options -> options.withId(connection.admission().visitor().user(), named.bytes("idem")));
         named.end((write instanceof Operation.Put ? "TYPE, TTL, NX, " : "") + "XX, IFMATCH, CONTEXT, IDEM, ");
         Shape shape = answer -> answer instanceof ClientReply.ConditionFailed unmet
@@ -111,7 +111,7 @@ final class VersionCommands {
         int factor = keys.founded().ring().factor();
         ContextToken context = target.parseContext(named.text("context"), "CONTEXT");
         connection
-                .session()
+                .choices()
                 .use(options ->
                         options.with(named.levels(options.chosen(), factor)).withContext(context));
         return target;

@@ -70,8 +70,8 @@ final class WaitCall {
     private void goOn() {
         loop.owner().cancelTimer(timer);
         long leftMs = timeoutMs - (nowMs() - startMs);
-        boolean isGone = !connection.loop().connections().contains(connection);
-        if (wait.isDecided() || leftMs <= 0 || isGone || !connection.listening().mayWait()) {
+
+        if (wait.isDecided() || leftMs <= 0 || !connection.machine().mayWait()) {
             isOver = true;
             connection.listening().end(Reply.of(wait.end()));
             return;

@@ -1,10 +1,9 @@
 package dev.kvorum.server.resp.connection;
 
-import dev.kvorum.core.access.User;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Verdict;
+import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
-import dev.kvorum.server.resp.wire.RespParser;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,16 +29,16 @@ public final class Admission {
             "NOAUTH unauthenticated the user was deleted, or its credentials are no longer valid";
     private static final Reply WRONG = Reply.error("WRONGPASS unauthenticated invalid username-password pair");
 
-    private final RespConnection connection;
+    private final Responder responder;
     private final ConnectionAuth visitor;
     private Verdict verdict = Verdict.LOGIN_NEEDED;
     private int commandsBeforeLogin;
     private boolean hasToken;
     private boolean waiting;
 
-    Admission(RespConnection connection, ConnectionAuth visitor) {
-        this.connection = connection;
-        this.visitor = visitor;
+    Admission(Responder responder) {
+        this.responder = responder;
+        this.visitor = responder.shell.choices.visitor();
     }
 
     /** Whether the present command has a principal. */
@@ -58,21 +57,21 @@ public final class Admission {
         }
         visitor.audit(action, null, "unauthenticated");
         if (visitor.isRevoked()) {
-            connection.endWhenAnswered();
+            responder.machine.endWhenAnswered();
             return REVOKED;
         }
         return NO_LOGIN;
     }
 
-    /** Logs in. If this returns false, the present command has got its error, or will get it. */
+    /** Logs in. If this returns false, the present command will get its error later. */
     public boolean logIn(@Nullable String name, byte[] password) {
         Verdict result = visitor.logIn(name, password);
         verdict = visitor.verdict();
         switch (result) {
             case ADMITTED -> commandsBeforeLogin = 0;
-            case NO_USERS -> connection.refuse(NO_USERS);
-            case STARTING -> connection.refuse(STARTING);
-            case LOGIN_NEEDED -> connection.refuse(refusal("auth"));
+            case NO_USERS -> throw new Refusal(NO_USERS);
+            case STARTING -> throw new Refusal(STARTING);
+            case LOGIN_NEEDED -> throw new Refusal(refusal("auth"));
             case WRONG -> refuseSlowly();
         }
         return result == Verdict.ADMITTED;
@@ -98,7 +97,7 @@ public final class Admission {
             long waitMs = visitor.reserveToken(PATIENCE_MS);
             hasToken = waitMs <= PATIENCE_MS;
             if (waitMs > 0) {
-                waitFor(Math.min(waitMs, PATIENCE_MS), connection::advance);
+                waitFor(Math.min(waitMs, PATIENCE_MS), responder.machine::advance);
             }
         }
         return !waiting;
@@ -106,42 +105,28 @@ public final class Admission {
 
     /** The name of the connection's user; {@code default} if it has none, as in Redis. */
     public String userName() {
-        User user = visitor.user();
-        return user == null ? User.ANY_NAME : user.name();
-    }
-
-    void refuseTooLarge(RespParser parser) {
-        refuseSkipped(parser, connection.loop().commands().skipped(parser.skippedName(), parser.problem()));
-    }
-
-    /** A login that was too large to be read has failed like any other. */
-    void refuseSkipped(RespParser parser, String line) {
-        if (parser.skippedName().equalsIgnoreCase("auth")
-                || parser.skippedName().equalsIgnoreCase("hello")) {
-            visitor.awaitPassword();
-        }
-        connection.refuse(line);
+        return responder.shell.choices.userName();
     }
 
     void afterCommand() {
         hasToken = false;
         if (!isAdmitted() && ++commandsBeforeLogin >= COMMANDS_BEFORE_LOGIN) {
-            connection.endWhenAnswered();
+            responder.machine.endWhenAnswered();
         }
     }
 
     private void refuseSlowly() {
-        PendingReply.Later pending = connection.replyLater();
-        connection.loop().meter().refused();
-        waitFor(ConnectionAuth.FAILURE_DELAY_MS, () -> connection.answered(pending, WRONG));
+        LaterReply pending = responder.later();
+        responder.shell.loop.meter().refused();
+        waitFor(ConnectionAuth.FAILURE_DELAY_MS, () -> responder.answered(pending, WRONG));
         if (visitor.hasFailedTooOften()) {
-            connection.endWhenAnswered();
+            responder.machine.endWhenAnswered();
         }
     }
 
     private void waitFor(long delayMs, Runnable then) {
         waiting = true;
-        connection.loop().after(delayMs, () -> {
+        responder.shell.after(delayMs, () -> {
             waiting = false;
             then.run();
         });

@@ -46,9 +46,17 @@ public final class Arguments implements Options {
         return new Arguments(parser, first + words);
     }
 
-    /** Finds the command that argument 0 names; null if there is no such command. */
-    public @Nullable Command find(CommandTable table) {
-        return table.find(parser.bytes(first), parser.offset(first), parser.length(first));
+    /** The array that holds argument 0, from {@link #nameOffset}. */
+    byte[] nameBytes() {
+        return parser.bytes(first);
+    }
+
+    int nameOffset() {
+        return parser.offset(first);
+    }
+
+    int nameLength() {
+        return parser.length(first);
     }
 
     @Override

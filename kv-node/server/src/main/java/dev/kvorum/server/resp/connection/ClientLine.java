@@ -13,18 +13,20 @@ public final class ClientLine {
     public static String of(RespConnection connection) {
         RespClient client = connection.client();
         long nowMs = connection.loop().nowMs();
-        long inputBytes = connection.input.keptBytes();
-        long outputBytes = connection.output().unreadBytes();
+        long inputBytes = connection.inputBytes();
+        long outputBytes = connection.output().unsentBytes()
+                + connection.machine().memory().keptBytes();
         return "id=" + client.id() + " addr=" + client.address() + " laddr=" + client.localAddress()
                 + " fd="
                 + (connection.channel() instanceof UnixChannel unix ? unix.fd().intValue() : -1)
                 + " name=" + client.name() + " age=" + client.ageSeconds(nowMs)
-                + " idle=" + (nowMs - connection.lastReadMs) / 1_000
+                + " idle=" + (nowMs - connection.machine().lastReadMs()) / 1_000
                 + " flags=" + flags(connection) + connection.session().describe()
-                + " qbuf=" + inputBytes + " qbuf-free=0 argv-mem=0 obl=0 oll=" + connection.owed.size()
+                + " qbuf=" + inputBytes + " qbuf-free=0 argv-mem=0 obl=0 oll="
+                + connection.machine().replies().size()
                 + " omem=" + outputBytes + " tot-mem=" + (Budget.CONNECTION_BYTES + inputBytes + outputBytes)
-                + " events=" + (connection.output().hasUnsent() ? "rw" : "r")
-                + " cmd=" + connection.session().timer().lastName()
+                + " events=" + (connection.output().stalledMs() >= 0 ? "rw" : "r")
+                + " cmd=" + connection.timer().lastName()
                 + " user=" + connection.admission().userName() + " redir=-1" + client.describeLibrary()
                 + " resp=" + client.version() + '\n';
     }
@@ -34,7 +36,7 @@ public final class ClientLine {
         String flags = (listening.isMonitor() ? "O" : "")
                 + (listening.isSubscribed() ? "P" : "")
                 + (connection.session().isQueueing() ? "x" : "")
-                + (listening.isBlocked() ? "b" : "")
+                + (connection.machine().isBlocked() ? "b" : "")
                 + connection.client().flags();
         return flags.isEmpty() ? "N" : flags;
     }

@@ -1,7 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.node.connection.ReplyQueue;
 import dev.kvorum.server.resp.wire.LargeArguments;
-import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.scratch.IncomingValue;
 import io.netty.channel.Channel;
 import java.util.ArrayList;
@@ -19,14 +19,13 @@ final class CommandFiles {
 
     private final ReplyQueue owed;
     private final List<IncomingValue> present = new ArrayList<>(0);
-    private final List<Release> unanswered = new ArrayList<>(0);
+    private final List<List<IncomingValue>> unanswered = new ArrayList<>(0);
 
     /** @param onWritten called when the disk has caught up with the socket */
     CommandFiles(RespLoop loop, Channel client, ReplyQueue owed, Runnable onWritten) {
         this.owed = owed;
         this.arguments = new LargeArguments(
-                () -> IncomingValue.begin(loop.commands().node().scratch(), loop.budget(), client, onWritten),
-                present::size);
+                () -> IncomingValue.begin(loop.node().scratch(), loop.budget(), client, onWritten), present::size);
     }
 
     /** Whether the connection must read no further for now. */
@@ -38,50 +37,25 @@ final class CommandFiles {
         arguments.moveTo(present);
     }
 
+    /** A transaction with a refused command will never run, and so needs no files. */
     void afterCommand(Session session) {
-        if (!present.isEmpty() && !session.isQueueing()) {
-            var release = new Release(List.copyOf(present));
+        if (!present.isEmpty()
+                && (!session.isQueueing() || session.transaction().isSpoiled())) {
+            List<IncomingValue> values = List.copyOf(present);
             present.clear();
-            unanswered.add(release);
-            if (owed.isEmpty()) {
-                release.onRemoved();
-            } else {
-                owed.add(release);
-            }
+            unanswered.add(values);
+            owed.afterAll(() -> release(values));
         }
-    }
-
-    /** Also for a transaction with a refused command, which will never run. */
-    void releasePresent() {
-        present.forEach(IncomingValue::release);
-        present.clear();
     }
 
     void onClosed() {
-        releasePresent();
-        List.copyOf(unanswered).forEach(Release::onRemoved);
+        present.forEach(IncomingValue::release);
+        present.clear();
+        List.copyOf(unanswered).forEach(this::release);
     }
 
-    /** Stands behind the reply of the command, and writes nothing. */
-    private final class Release extends PendingReply {
-
-        private final List<IncomingValue> values;
-
-        Release(List<IncomingValue> values) {
-            this.values = values;
-        }
-
-        @Override
-        boolean isDone() {
-            return true;
-        }
-
-        @Override
-        void writeTo(RespWriter out) {}
-
-        @Override
-        void onRemoved() {
-            unanswered.remove(this);
+    private void release(List<IncomingValue> values) {
+        if (unanswered.remove(values)) {
             values.forEach(IncomingValue::release);
         }
     }

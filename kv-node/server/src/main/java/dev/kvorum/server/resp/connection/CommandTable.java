@@ -34,6 +34,11 @@ public final class CommandTable {
         return commands;
     }
 
+    /** Finds the command that argument 0 names; null if there is no such command. */
+    public @Nullable Command find(Arguments arguments) {
+        return find(arguments.nameBytes(), arguments.nameOffset(), arguments.nameLength());
+    }
+
     public @Nullable Command find(String name) {
         byte[] bytes = name.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
         return find(bytes, 0, bytes.length);

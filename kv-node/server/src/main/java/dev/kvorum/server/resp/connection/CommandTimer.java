@@ -1,36 +1,57 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.node.connection.PendingReply;
+import dev.kvorum.core.node.connection.ReplyQueue;
 import dev.kvorum.server.metrics.CommandMeter;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Counts each command of a connection when its reply is written, with the time since the command was read. A reply that
- * has to wait carries its command's row and start along.
- */
+/** Counts each command of a connection when its reply is written, with the time since the command was read. */
 public final class CommandTimer {
+    /** A reply that has to wait carries the row and the start of the present command along. */
+    abstract static class TimedReply extends PendingReply {
+        private final CommandTimer timer;
+        private CommandMeter.@Nullable Row command;
+        private long readNs;
 
-    private final RespConnection connection;
+        TimedReply(CommandTimer timer) {
+            this.timer = timer;
+        }
+
+        final void enter(ReplyQueue queue) {
+            command = timer.present;
+            readNs = timer.startNs;
+            timer.present = null;
+            queue.add(this);
+        }
+
+        @Override
+        protected final void onRemoved() {
+            timer.count(command, readNs);
+        }
+    }
+
+    private final CommandMeter meter;
     private CommandMeter.@Nullable Row present;
     private String lastName = "NULL";
     private long startNs;
     private boolean hasFailed;
 
-    CommandTimer(RespConnection connection) {
-        this.connection = connection;
+    CommandTimer(CommandMeter meter) {
+        this.meter = meter;
     }
 
     /** The command has passed its checks, and is about to run. */
-    public void begin(String name) {
-        present = connection.loop().commandMeter().command(name);
+    public void begin(String name, long readNs) {
+        present = meter.command(name);
         lastName = name;
-        startNs = connection.turnNs();
+        startNs = readNs;
         hasFailed = false;
     }
 
     /** The command was refused. If it has begun, it counts as failed instead. */
     public void reject(String name) {
         if (present == null) {
-            connection.loop().commandMeter().command(name).add(CommandMeter.REJECTED, 1);
+            meter.command(name).add(CommandMeter.REJECTED, 1);
         }
     }
 
@@ -45,25 +66,13 @@ public final class CommandTimer {
 
     void onError(String line) {
         hasFailed = true;
-        connection.loop().commandMeter().error(line);
+        meter.error(line);
     }
 
-    void onQueued(PendingReply reply) {
-        reply.command = present;
-        reply.readNs = startNs;
-        present = null;
-    }
-
-    void onWritten(PendingReply reply) {
-        count(reply.command, reply.readNs);
-    }
-
-    /** A command that holds the connection queues its reply later. */
+    /** The present command has written or queued its reply. */
     void afterCommand() {
-        if (!connection.listening().holds()) {
-            count(present, startNs);
-            present = null;
-        }
+        count(present, startNs);
+        present = null;
     }
 
     private void count(CommandMeter.@Nullable Row command, long sinceNs) {

@@ -1,8 +1,5 @@
 package dev.kvorum.server.resp.connection;
 
-import dev.kvorum.server.access.SlowLog;
-import dev.kvorum.server.door.NodeView;
-
 /** Gives meaning to the commands that a connection has parsed. Called on the connection's event loop; never blocks. */
 public interface Interpreter {
 
@@ -19,8 +16,4 @@ public interface Interpreter {
 
     /** The longest argument for which some bucket has a use. */
     int argumentMostBytes();
-
-    SlowLog slowLog();
-
-    NodeView node();
 }

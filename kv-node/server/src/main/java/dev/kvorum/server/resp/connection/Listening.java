@@ -1,6 +1,9 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import java.util.List;
@@ -15,13 +18,9 @@ public final class Listening {
     /** What a subscriber may leave unread. While the node's budget is tight, {@code outputBufferBytes} applies. */
     private static final int MAX_UNREAD_BYTES = 8 << 20;
 
-    /** The subscriptions and the blocking command of a connection. */
+    /** The subscriptions of a connection. */
     public interface Party {
         int subscriptions(Topic.Kind kind);
-
-        boolean isBlocked();
-
-        void stopWaiting();
 
         /** Called about once a second. */
         void checkRights();
@@ -30,17 +29,16 @@ public final class Listening {
         void leave();
     }
 
-    private final RespConnection connection;
+    private final Responder responder;
+    private final Connection machine;
     private @Nullable Party party;
-    private @Nullable Runnable next;
     private @Nullable Runnable stopsMonitor;
-    private boolean holds;
-    private boolean mayWait = true;
     private boolean repliesOff;
     private int commandsUntilReplies;
 
-    Listening(RespConnection connection) {
-        this.connection = connection;
+    Listening(Responder responder) {
+        this.responder = responder;
+        this.machine = responder.machine;
     }
 
     public Party party(Supplier<Party> first) {
@@ -73,33 +71,42 @@ public final class Listening {
 
     /** Whether a client that sends nothing is waiting for the node, and so is not idle. */
     boolean waits() {
-        return holds || isSubscribed() || isMonitor();
+        return isSubscribed() || isMonitor();
     }
 
     /** Whether the client could not tell a reply from a message, and so may send only a few commands. */
     public boolean isConfined() {
-        return isSubscribed() && connection.client().askedVersion() == 2;
-    }
-
-    /** False once the client has stopped sending, or the node stops. */
-    public boolean mayWait() {
-        return mayWait;
+        return isSubscribed() && responder.shell.client.askedVersion() == 2;
     }
 
     /** Runs the present command when all earlier ones are answered. Later ones wait for {@link #end}. */
     public void runAlone(Runnable command) {
-        holds = true;
-        next = command;
-        runNext();
+        machine.runAlone(command);
+    }
+
+    /** Like {@link #runAlone}, for a command that must have no effect behind a write that has failed. */
+    public void writeAlone(CurrentRing.Bucket bucket, Runnable command) {
+        machine.writeAlone(bucket.settings(), command, failed -> fail(bucket, failed));
+    }
+
+    /** Ends a write that has run alone. The writes that are pipelined behind it may have to fail too. */
+    public void fail(CurrentRing.Bucket bucket, Failed failed) {
+        machine.pipeline().onRefused(bucket.settings(), failed);
+        end(responder.failure(ReplyDetail.REDIS, failed));
+    }
+
+    /** Ends a write that has run alone with a reply that is never refused. */
+    public void endWrite(Reply reply) {
+        end(responder.later(), reply);
     }
 
     public void end(Reply reply) {
-        end(connection.replyLater(), reply);
+        end(responder.later(), responder.orNoRoom(reply));
     }
 
-    public void end(PendingReply.Later place, Reply reply) {
-        holds = false;
-        connection.answered(place, reply);
+    public void end(LaterReply place, Reply reply) {
+        place.set(reply);
+        responder.shell.guarded(Connection::release).run();
     }
 
     /**
@@ -107,29 +114,28 @@ public final class Listening {
      * is short.
      */
     public boolean push(Reply message) {
-        boolean hasRoom = connection.output().keptBytes() <= mostUnreadBytes()
-                && (message.sizeBytes() <= PendingReply.Later.MAX_UNASKED_BYTES
-                        || connection.output().mayKeepInReserve(message.sizeBytes()));
+        boolean hasRoom = machine.memory().keptBytes() <= mostUnreadBytes()
+                && (message.sizeBytes() <= Responder.MAX_UNASKED_BYTES
+                        || machine.memory().mayKeepInReserve(message.sizeBytes()));
         if (hasRoom) {
-            connection.answered(connection.replyLater(), audible(message));
+            responder.answered(responder.later(), audible(message));
         }
         return hasRoom;
     }
 
     /** Whether the client has left an eighth as much unread as it may. */
     public boolean isBehind() {
-        return connection.output().keptBytes() > mostUnreadBytes() / 8;
+        return machine.memory().keptBytes() > mostUnreadBytes() / 8;
     }
 
     private int mostUnreadBytes() {
-        RespLoop loop = connection.loop();
+        RespLoop loop = responder.shell.loop;
         return loop.budget().isTight() ? loop.config().outputBufferBytes() : MAX_UNREAD_BYTES;
     }
 
     /** This reply, but written even after {@code CLIENT REPLY OFF}. */
     public Reply audible(Reply reply) {
-        return new Reply.Sized(
-                reply.sizeBytes(), _ -> reply.writeTo(connection.output().audibleWriter()));
+        return new Reply.Sized(reply.sizeBytes(), _ -> reply.writeTo(responder.shell.output.audibleWriter()));
     }
 
     /** Carries out {@code CLIENT REPLY}. */
@@ -140,7 +146,7 @@ public final class Listening {
         repliesOff = mode.equals("off") || (repliesOff && mode.equals("skip"));
         commandsUntilReplies = mode.equals("skip") && !repliesOff ? 2 : 0;
         mute(!mode.equals("on"));
-        connection.reply(Reply.OK);
+        responder.reply(Reply.OK);
     }
 
     public void reset() {
@@ -155,39 +161,17 @@ public final class Listening {
         }
     }
 
-    boolean holds() {
-        return holds;
-    }
-
-    boolean isBlocked() {
-        return party != null && party.isBlocked();
-    }
-
-    void runNext() {
-        Runnable command = next;
-        if (command != null
-                && connection.owed.isEmpty()
-                && !connection.pipeline().isStopped()) {
-            next = null;
-            command.run();
-        }
-    }
-
-    void stopWaiting() {
-        mayWait = false;
-        if (party != null) {
-            party.stopWaiting();
-        }
-    }
-
     void sweep() {
+        if (waits()) {
+            machine.onListening();
+        }
         if (party != null) {
             party.checkRights();
         }
     }
 
     void leave() {
-        next = null;
+
         stopMonitor();
         if (party != null) {
             party.leave();
@@ -206,6 +190,6 @@ public final class Listening {
 
     /** Takes effect in the order of replies, because those to earlier commands may still be due. */
     private void mute(boolean muted) {
-        connection.reply(_ -> connection.output().mute(muted));
+        responder.reply(_ -> responder.shell.output.mute(muted));
     }
 }

@@ -1,6 +1,9 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.command.Bounds;
+import dev.kvorum.core.node.connection.Pipeline;
+import dev.kvorum.core.node.connection.ReplyMemory;
+import dev.kvorum.core.node.connection.Store;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.strings.Total;
@@ -13,11 +16,12 @@ import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
-import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.order.Portions;
 import dev.kvorum.server.resp.wire.EarlyArguments;
+import dev.kvorum.server.resp.wire.ErrorLines;
+import dev.kvorum.server.resp.wire.Refusal;
+import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.TransactionKeys;
@@ -27,6 +31,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.PrimitiveIterator;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,24 +42,24 @@ import org.jspecify.annotations.Nullable;
  * connection's output limit is written in parts: the next values are read when the client has received the previous
  * part.
  */
-public final class ManyKeysReply extends PendingReply {
+final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.ManyRequests {
 
     private static final Operation READ = new Operation.Read();
     private static final int REPEAT_MS = 100;
     private static final byte[] BEGUN = {};
 
-    private final RespConnection connection;
+    private final Responder responder;
+    private final RespLoop loop;
+    private final Pipeline pipeline;
+    private final ReplyMemory memory;
+    private final Exchange exchange;
     private final CurrentRing.Bucket bucket;
     private final Total total;
     private final byte[][] keys;
     private final Operation[] operations;
     private final @Nullable Answer[] values;
-    private final long startNs;
-    private final String commandName;
-    private final String user;
     private final Holding holding;
     private final Options options;
-    private final ReplyDetail manner;
 
     /** For the first place of each request, the place behind its last key. Null if each key is a request. */
     private int @Nullable [] ends;
@@ -62,7 +68,7 @@ public final class ManyKeysReply extends PendingReply {
     private Operation.@Nullable Program whole;
 
     private boolean triesWhole;
-    private @Nullable Transaction watching;
+    private @Nullable BiConsumer<Key, ClientReply> watching;
     private ClientReply.@Nullable Failed failure;
     private boolean applied;
     private boolean beginning;
@@ -78,27 +84,35 @@ public final class ManyKeysReply extends PendingReply {
      *
      * @param operations for each element of {@code keys}, the operation to carry out on it
      */
-    ManyKeysReply(
-            RespConnection connection, CurrentRing.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
-        this.connection = connection;
+    ManyKeysReply(Responder responder, CurrentRing.Bucket bucket, Total total, byte[][] keys, Operation[] operations) {
+        super(responder.timer);
+        this.responder = responder;
+        this.loop = responder.shell.loop;
+        this.pipeline = responder.machine.pipeline();
+        this.memory = responder.machine.memory();
+        this.exchange = new Exchange(responder);
         this.bucket = bucket;
         this.total = total;
-        this.options = connection.session().options();
-        this.manner = connection.session().manner();
+        this.options = responder.shell.choices.options();
         this.keys = keys;
         this.operations = operations;
         this.values = new @Nullable Answer[total == Total.VALUES ? keys.length : 0];
-        this.startNs = connection.turnNs();
-        this.commandName = connection.client().command();
-        this.user = connection.admission().userName();
-        this.holding = new Holding(connection.loop().budget().clients());
+        this.holding = new Holding(loop.budget().clients());
         for (int place = 0; place < keys.length; place++) {
             unbegunBytes += Gate.bytesOf(keys[place], operations[place]);
         }
     }
 
+    static List<Step> steps(CurrentRing.Bucket bucket, byte[][] keys, Operation[] operations) {
+        List<Step> steps = new ArrayList<>(keys.length);
+        for (int place = 0; place < keys.length; place++) {
+            steps.add(new Step(bucket.key(keys[place]), operations[place]));
+        }
+        return steps;
+    }
+
     /** Makes this the reads of {@code WATCH}, whose answers the transaction notes. */
-    void watchFor(Transaction transaction) {
+    void watchFor(BiConsumer<Key, ClientReply> transaction) {
         watching = transaction;
     }
 
@@ -107,7 +121,7 @@ public final class ManyKeysReply extends PendingReply {
      * are read out of order could not be sent in parts.
      */
     void joinUnits() {
-        List<Step> steps = Session.steps(bucket, keys, operations);
+        List<Step> steps = steps(bucket, keys, operations);
         if (total != Total.VALUES && !bucket.crossSlot()) {
             // Within a slot, keyspace events come in the order of the arguments. But the receipt of an id holds a hash
             // of the steps, so a retry must order them as the nodes of release 0.2.0 do.
@@ -123,7 +137,7 @@ public final class ManyKeysReply extends PendingReply {
         ends = found;
         if (bucket.crossSlot() && found[0] < keys.length) {
             var all = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
-            Bounds limits = Bounds.wide(connection.loop().budget().commandBytes());
+            Bounds limits = Bounds.wide(loop.budget().commandBytes());
             whole = keys.length <= limits.keys() && all.sizeBytes() <= limits.changeBytes() ? all : null;
         }
     }
@@ -132,7 +146,7 @@ public final class ManyKeysReply extends PendingReply {
         TransactionKeys unit = new TransactionKeys(bucket);
         // The values of a read are sent part by part, so that they are never in memory together.
         boolean isWide = !operations[0].isRead() && bucket.bounds().isWide();
-        Bounds ofPart = isWide ? Bounds.wide(connection.loop().budget().commandBytes()) : Bounds.NARROW;
+        Bounds ofPart = isWide ? Bounds.wide(loop.budget().commandBytes()) : Bounds.NARROW;
         int end = from;
         while (end < steps.size()
                 && TransactionKeys.isShared(
@@ -148,17 +162,19 @@ public final class ManyKeysReply extends PendingReply {
         return bucket.isOneUnit() && options.id() == null;
     }
 
-    /**
-     * Charges the keys and values to the node's budget until the last key is answered. Returns false if there is no
-     * room; the command must then not begin.
-     */
-    boolean takeMemory() {
+    /** Charges the keys and values until the last key is answered, or throws a {@link Refusal}. */
+    void submit() {
         long bytes = unbegunBytes - (long) keys.length * Gate.REQUEST_BYTES;
-        return holding.tryResize(EarlyArguments.chargeOf(keys.length, bytes));
+        if (!holding.tryResize(EarlyArguments.chargeOf(keys.length, bytes))) {
+            throw new Refusal(ErrorLines.NO_ROOM);
+        }
+        enter(responder.machine.replies());
+        pipeline.submitAll(this);
     }
 
     /** Begins no further key, and frees their memory. */
-    void abandon() {
+    @Override
+    public void abandon() {
         Arrays.fill(keys, BEGUN);
         Arrays.fill(operations, READ);
         whole = null;
@@ -166,8 +182,7 @@ public final class ManyKeysReply extends PendingReply {
         holding.release();
     }
 
-    /** Whether the command only reads values, so that it is of no use once the client has gone. */
-    boolean readsValues() {
+    private boolean readsValues() {
         return total == Total.VALUES;
     }
 
@@ -176,24 +191,23 @@ public final class ManyKeysReply extends PendingReply {
      * At most {@code respPipelineDepth} keys can be in flight, so only that many are charged the fixed overhead of a
      * request.
      */
-    long unbegunBytes() {
-        long beyond =
-                Math.max(0, keys.length - begun - connection.loop().config().respPipelineDepth());
+    @Override
+    public long unbegunBytes() {
+        long beyond = Math.max(0, keys.length - begun - loop.config().respPipelineDepth());
         return begun == keys.length ? 0 : unbegunBytes - beyond * Gate.REQUEST_BYTES;
     }
 
     /**
-     * Submits the requests for further keys of this command, as many as the connection's limits allow. Returns false if
-     * some keys are left.
+     * Submits the requests for further keys of this command, as many as the connection's limits allow. A list that has
+     * begun holds later commands until its end, because its failure closes the connection and would take their replies.
      */
-    boolean begin() {
+    @Override
+    public boolean begin() {
         if (!beginning) {
             // Guards against recursion: the store may answer for a key at once, and every answer calls this method to
             // submit further keys.
             beginning = true;
-            while (begun < keys.length
-                    && !triesWhole
-                    && connection.pipeline().mayBegin(begun - ended, keys.length, total == Total.VALUES)) {
+            while (mayBeginNext()) {
                 if (whole != null) {
                     tryWhole(whole);
                     continue;
@@ -208,7 +222,16 @@ public final class ManyKeysReply extends PendingReply {
             }
             beginning = false;
         }
-        return begun == keys.length;
+        return begun == keys.length && (!listOpen || ended == begun || failure != null);
+    }
+
+    private boolean mayBeginNext() {
+        if (begun == keys.length || triesWhole) {
+            return false;
+        }
+        return readsValues()
+                ? pipeline.mayBeginValue(begun - ended, keys.length)
+                : pipeline.mayBegin(begun - ended, keys.length);
     }
 
     /** Only the leaders know whether the values fit into one request. If they do not, the parts begin. */
@@ -216,8 +239,8 @@ public final class ManyKeysReply extends PendingReply {
         whole = null;
         triesWhole = true;
         ClientRequest request = request(program.steps().getFirst().key(), program);
-        Requests store = connection.loop().requests().admitted();
-        connection.pipeline().submitProgram(bucket, Pipeline.Kind.PART, request, program.keys(), store, reply -> {
+        Store store = responder.shell;
+        pipeline.submitProgram(Pipeline.Kind.PART, request, program.keys(), store, reply -> {
             triesWhole = false;
             if (begun == 0 && !Portions.isTooLarge(reply)) {
                 begun = keys.length;
@@ -238,24 +261,23 @@ public final class ManyKeysReply extends PendingReply {
         Operation operation = hand(place);
         if (failure != null && isInVain(failure)) {
             if (watching != null) {
-                watching.onSeen(key, failure);
+                watching.accept(key, failure);
             }
             take(place, key, failure);
             return;
         }
-        ReplySink sink = reply -> {
+        Consumer<ClientReply> sink = reply -> {
             if (watching != null) {
-                watching.onSeen(key, reply);
+                watching.accept(key, reply);
             }
             take(place, key, reply);
-            connection.pipeline().answered(key, operation, reply, startNs);
         };
         ClientRequest request = request(key, operation);
         // A read that may be repeated must not join later writes, or its second run would see them.
         if (watching == null && !listOpen) {
-            connection.pipeline().submitJoined(request, sink);
+            pipeline.submitJoined(request, sink);
         } else {
-            connection.pipeline().submitBeside(request, patient(request, sink));
+            pipeline.submitBeside(request, this::submitUnlessInVain, sink);
         }
     }
 
@@ -266,17 +288,17 @@ public final class ManyKeysReply extends PendingReply {
         }
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         PrimitiveIterator.OfInt places = IntStream.range(from, to).iterator();
-        Requests admitted = this::submitUnlessInVain;
-        ReplySink next = reply -> {
+        Store admitted = this::submitUnlessInVain;
+        Consumer<ClientReply> next = reply -> {
             int place = places.nextInt();
             take(place, steps.get(place - from).key(), replyToStep(reply, place - from));
         };
-        Requests store = maySplitUnit() ? Portions.of(admitted, next) : admitted;
+        Store store = maySplitUnit() ? Portions.of(admitted, next) : admitted;
         Pipeline.Kind kind = steps.size() == keys.length ? Pipeline.Kind.COMMAND : Pipeline.Kind.PART;
         ClientRequest request = request(steps.getFirst().key(), program);
-        connection.pipeline().submitProgram(bucket, kind, request, program.keys(), store, reply -> {
+        pipeline.submitProgram(kind, request, program.keys(), store, reply -> {
             while (places.hasNext()) {
-                next.reply(reply);
+                next.accept(reply);
             }
         });
     }
@@ -286,36 +308,37 @@ public final class ManyKeysReply extends PendingReply {
         return readsValues() || first.code() == ErrorCode.OVERLOADED;
     }
 
-    private void submitUnlessInVain(ClientRequest request, ReplySink sink) {
+    private void submitUnlessInVain(ClientRequest request, Consumer<ClientReply> sink) {
         if (failure != null && isInVain(failure)) {
-            sink.reply(failure);
+            sink.accept(failure);
+        } else if (pipeline.isStopped()) {
+            sink.accept(Pipeline.STOPPED);
         } else {
-            connection.loop().requests().admitted().submit(request, patient(request, sink));
+            responder.shell.submit(request, patient(request, sink));
         }
     }
 
     /** A list that has begun cannot be refused any more, so its reads are repeated while the node is overloaded. */
-    private ReplySink patient(ClientRequest read, ReplySink sink) {
-        return listOpen ? repeating(read, sink, connection.loop().nowMs() + 2L * read.timeoutMs()) : sink;
+    private Consumer<ClientReply> patient(ClientRequest read, Consumer<ClientReply> sink) {
+        return listOpen ? repeating(read, sink, loop.nowMs() + 2L * read.timeoutMs()) : sink;
     }
 
-    private ReplySink repeating(ClientRequest read, ReplySink sink, long untilMs) {
-        RespLoop loop = connection.loop();
+    private Consumer<ClientReply> repeating(ClientRequest read, Consumer<ClientReply> sink, long untilMs) {
+
         return reply -> {
             boolean isOverloaded = reply instanceof ClientReply.Failed failed
                     ? failed.code() == ErrorCode.OVERLOADED
                     : !mayKeep((int) (reply.heapBytes() / 2));
             if (isOverloaded && failure == null && loop.nowMs() < untilMs) {
-                loop.after(REPEAT_MS, () -> loop.requests().admitted().submit(read, repeating(read, sink, untilMs)));
+                loop.after(REPEAT_MS, () -> responder.shell.submit(read, repeating(read, sink, untilMs)));
             } else {
-                sink.reply(reply);
+                sink.accept(reply);
             }
         };
     }
 
     private ClientRequest request(Key key, Operation operation) {
-        return options.request(
-                bucket, key, operation, connection.loop().config().requestTimeoutMs());
+        return options.request(bucket, key, operation, loop.config().requestTimeoutMs());
     }
 
     /** Hands an operation over. This reply may wait for long behind others, and must not keep keys and values. */
@@ -325,7 +348,7 @@ public final class ManyKeysReply extends PendingReply {
         keys[place] = BEGUN;
         operations[place] = READ;
         if (total == Total.VALUES) {
-            connection.output().ask();
+            memory.ask();
         }
         return operation;
     }
@@ -333,10 +356,10 @@ public final class ManyKeysReply extends PendingReply {
     private void take(int place, Key inSlot, ClientReply answer) {
         if (++ended == keys.length) {
             holding.release();
-            connection.session().noteIfSlow(user, commandName, null, startNs, System.nanoTime());
+            exchange.noteIfSlow(null);
         }
         boolean fits = total != Total.VALUES || mayKeep(bytes(shown(answer)));
-        ClientReply reply = fits ? answer : RespOutput.noRoomFor(READ);
+        ClientReply reply = fits ? answer : ReplyMemory.NO_ROOM;
 
         if (total == Total.LIVE
                 && reply.failure() == null
@@ -345,8 +368,8 @@ public final class ManyKeysReply extends PendingReply {
         }
         if (total == Total.VALUES) {
             values[place] = StoredString.at(inSlot, shown(reply));
-            connection.output().arrived(bytes(values[place]));
-            connection.output().keep(bytes(values[place]));
+            memory.arrived(bytes(values[place]));
+            memory.keep(bytes(values[place]));
         }
         ClientReply.Failed failed = reply.failure();
         if (failure == null && failed != null) {
@@ -355,19 +378,23 @@ public final class ManyKeysReply extends PendingReply {
         }
         applied |= reply instanceof ClientReply.Written || (failed != null && failed.outcome() == Outcome.UNKNOWN);
         if (failure != null && total != Total.VALUES) {
-            manner.stopIfCloses(connection, told(failure));
+            responder.stopIfCloses(exchange.manner, told(failure));
+        } else if (failure != null && listOpen) {
+            responder.machine.stop();
+        } else if (applied && ended == keys.length) {
+            onWriteApplied();
         }
     }
 
     /** A list that has begun may use the reserve, because it can only fail by closing the connection. */
     private boolean mayKeep(int bytes) {
-        RespOutput output = connection.output();
-        return failure == null && (listOpen ? output.mayKeepInReserve(bytes) : output.mayKeep(bytes));
+
+        return failure == null && (listOpen ? memory.mayKeepInReserve(bytes) : memory.mayKeep(bytes));
     }
 
     private void dropValues() {
         for (int place = written; place < values.length; place++) {
-            connection.output().drop(bytes(values[place]));
+            memory.drop(bytes(values[place]));
             values[place] = null;
         }
     }
@@ -378,26 +405,24 @@ public final class ManyKeysReply extends PendingReply {
      * portions. Each portion is written once it is complete, and the next is fetched when the client has read it.
      */
     @Override
-    boolean isDone() {
-        return ended == keys.length || (total == Total.VALUES && ended == begun && ended > written && !beginning);
+    protected boolean isDone() {
+        return ended == keys.length
+                || (total == Total.VALUES && ended == begun && ended > written && !beginning && !mayBeginNext());
     }
 
     @Override
-    boolean isWritten() {
-        return total != Total.VALUES || written == keys.length;
-    }
-
-    @Override
-    void writeTo(RespWriter out) {
+    protected boolean write() {
+        RespWriter out = responder.shell.output.writer();
         if (total == Total.VALUES) {
             writeValues(out);
         } else if (failure != null) {
-            manner.failure(connection, told(failure)).writeTo(out);
+            responder.failure(exchange.manner, told(failure)).writeTo(out);
         } else if (total == Total.OK) {
             out.ok();
         } else {
             out.number(live);
         }
+        return !readsValues() || written == keys.length;
     }
 
     private void writeValues(RespWriter out) {
@@ -409,10 +434,10 @@ public final class ManyKeysReply extends PendingReply {
             listOpen = true;
             out.array(keys.length);
         }
-        for (; written < ended && !connection.output().isFull(); written++) {
+        for (; written < ended && !memory.isOutputFull(); written++) {
             Answer value = Objects.requireNonNull(values[written]);
             values[written] = null;
-            connection.output().drop(bytes(value));
+            memory.drop(bytes(value));
             out.answer(value);
         }
     }
@@ -422,10 +447,11 @@ public final class ManyKeysReply extends PendingReply {
      * already, RESP cannot turn it into an error, so the connection is closed instead.
      */
     private void fail(ClientReply.Failed failed, RespWriter out) {
-        if (listOpen || connection.pipeline().isStopped()) {
-            connection.breakOff();
+        Reply error = Reply.error(exchange.manner.line(failed));
+        if (listOpen) {
+            responder.machine.breakOff();
         } else {
-            out.error(manner.line(failed));
+            (pipeline.isStopped() ? responder.closingOr(error) : error).writeTo(out);
         }
         written = keys.length;
         abandon();

@@ -1,10 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Explanation;
-import dev.kvorum.core.request.Outcome;
-import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
 import java.util.List;
@@ -18,8 +15,7 @@ enum ReplyDetail {
     /** The reply, or the error, comes in an array with its explanation. */
     EXPLAINED;
 
-    Reply reply(RespConnection connection, Shape shape, ClientReply answer) {
-        Reply reply = answer instanceof ClientReply.Failed failed ? failure(connection, failed) : shape.of(answer);
+    Reply explained(Reply reply, ClientReply answer) {
         if (this != EXPLAINED) {
             return reply;
         }
@@ -37,28 +33,6 @@ enum ReplyDetail {
             return Reply.array(elements.stream().map(ReplyDetail::field).toList());
         }
         return value instanceof Long number ? Reply.number(number) : Reply.bulk(value.toString());
-    }
-
-    /** A command that a stopped pipeline has turned away gets no error either, even if its reply comes first. */
-    Reply failure(RespConnection connection, ClientReply.Failed failed) {
-        stopIfCloses(connection, failed);
-        boolean closes = this == REDIS && connection.pipeline().isStopped();
-        CurrentRing founded = connection.session().founded();
-        if (failed.code() == ErrorCode.NODES_TOO_OLD && founded != null && founded.awaitsFirstLevel()) {
-            return Reply.error(ErrorLines.NEW_CLUSTER);
-        }
-        return closes ? _ -> connection.breakOff() : Reply.error(line(failed));
-    }
-
-    /** Other errors with an unknown outcome would recur if a library reconnected and sent the command again. */
-    void stopIfCloses(RespConnection connection, ClientReply.Failed failed) {
-        boolean closes = this == REDIS
-                && failed.outcome() == Outcome.UNKNOWN
-                && (failed.code() == ErrorCode.QUORUM_UNAVAILABLE || failed.code() == ErrorCode.TIMEOUT)
-                && connection.loop().config().closesAtUnknownOutcome(connection.session()::isSingleServer);
-        if (closes) {
-            connection.pipeline().stop();
-        }
     }
 
     String line(ClientReply.Failed failed) {

@@ -3,6 +3,8 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.command.Bounds;
+import dev.kvorum.core.node.connection.Pipeline;
+import dev.kvorum.core.node.connection.ReplyMemory;
 import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -13,15 +15,16 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.memory.Holding;
+import dev.kvorum.server.resp.order.OrderKeys;
 import dev.kvorum.server.resp.order.Parts;
 import dev.kvorum.server.resp.wire.EarlyArguments;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespWriter;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.TransactionKeys;
 import dev.kvorum.server.web.Refused;
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +50,9 @@ public final class Transaction {
     /** A command, whose reply is made of the answers to the steps from {@code from} to before {@code to}. */
     private record Queued(int from, int to, Function<List<ClientReply>, Reply> shape) {}
 
-    private final RespConnection connection;
+    private final Responder responder;
+    private final Choices choices;
+    private final RespLoop loop;
     private final Holding holding;
     private final List<Queued> commands = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
@@ -56,7 +62,7 @@ public final class Transaction {
     private ClientReply.@Nullable Failed failedWatch;
 
     /** A {@code SELECT} after {@code MULTI} holds at once. This returns unless the transaction runs. */
-    private Session.@Nullable Selection formerSelection;
+    private Choices.@Nullable Selection formerSelection;
 
     private long replyBytes;
     private boolean queueing;
@@ -65,13 +71,19 @@ public final class Transaction {
     private boolean showsVersions;
     private boolean submitted;
 
-    Transaction(RespConnection connection) {
-        this.connection = connection;
-        this.holding = new Holding(connection.loop().budget().clients());
+    Transaction(Responder responder) {
+        this.responder = responder;
+        this.choices = responder.shell.choices;
+        this.loop = responder.shell.loop;
+        this.holding = new Holding(loop.budget().clients());
     }
 
     boolean isQueueing() {
         return queueing;
+    }
+
+    boolean isSpoiled() {
+        return spoiled;
     }
 
     int commands() {
@@ -80,7 +92,7 @@ public final class Transaction {
 
     public void beginQueue() {
         queueing = true;
-        formerSelection = connection.session().selection();
+        formerSelection = choices.selection();
         rights = presentRights();
     }
 
@@ -90,22 +102,18 @@ public final class Transaction {
     }
 
     /** Reads the keys, and replies OK once their state is noted. */
-    public void watch(CurrentRing.Bucket bucket, byte[][] keys) {
-        if (!connection.session().admit(bucket, READ)) {
-            spoil();
-            return;
-        }
+    void watch(CurrentRing.Bucket bucket, byte[][] keys) {
         Operation[] reads = new Operation[keys.length];
         Arrays.fill(reads, READ);
         watches = true;
-        count(bucket, Session.steps(bucket, keys, reads));
-        connection.admission().visitor().chargeTokens(keys.length - 1);
-        ManyKeysReply pending = new ManyKeysReply(connection, bucket, Total.OK, keys, reads);
-        pending.watchFor(this);
-        connection.submitAll(pending);
+        count(bucket, ManyKeysReply.steps(bucket, keys, reads));
+        choices.visitor().chargeTokens(keys.length - 1);
+        ManyKeysReply pending = new ManyKeysReply(responder, bucket, Total.OK, keys, reads);
+        pending.watchFor(this::onSeen);
+        pending.submit();
     }
 
-    void onSeen(Key key, ClientReply read) {
+    private void onSeen(Key key, ClientReply read) {
         if (read instanceof ClientReply.Value value) {
             watched.putIfAbsent(key, Watched.of(key, value));
         } else if (read instanceof ClientReply.Failed failed) {
@@ -119,7 +127,7 @@ public final class Transaction {
             commands.add(new Queued(steps.size(), steps.size() + more.size(), shape));
             steps.addAll(more);
         }
-        connection.reply(QUEUED);
+        responder.reply(QUEUED);
     }
 
     void onVersionShown() {
@@ -132,7 +140,7 @@ public final class Transaction {
             takeMemory(0);
             commands.add(new Queued(0, 0, none -> known));
         }
-        connection.reply(QUEUED);
+        responder.reply(QUEUED);
     }
 
     private void count(CurrentRing.Bucket bucket, List<Step> more) {
@@ -157,7 +165,7 @@ public final class Transaction {
         long ofKeys = unit == null ? 0 : EarlyArguments.chargeOf(unit.keys().size(), unit.heapBytes());
         if (!holding.tryResize(
                 ofKeys + EarlyArguments.chargeOf(commands.size() + steps.size() + moreSteps, replyBytes))) {
-            throw new Refusal(RespConnection.NO_ROOM);
+            throw new Refusal(ErrorLines.NO_ROOM);
         }
     }
 
@@ -171,75 +179,74 @@ public final class Transaction {
         }
         if (unit == null) {
             formerSelection = null;
-            connection.reply(replies(List.of()));
+            responder.reply(replies(List.of()));
             return;
         }
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
-        connection.session().options().chosen().check(unit.bucket());
-        if (connection.pipeline().admit(unit.bucket(), program)) {
+        choices.options().chosen().check(unit.bucket());
+        if (responder.admit(unit.bucket(), program)) {
             submit(unit, program);
         }
     }
 
     private void submit(TransactionKeys all, Operation.Program program) {
         submitted = true;
-        ReplyDetail manner = connection.session().manner();
-        PendingReply.Later pending = connection.replyLater();
-        String user = connection.admission().userName();
-        long startNs = connection.turnNs();
-        RespOutput output = connection.output();
-        steps.forEach(step -> output.ask());
-        boolean selects = !connection.session().selection().equals(formerSelection);
-        submitParts(all, answer -> {
+        Consumer<ClientReply> shown = new Exchange(responder).expect(null, program, this::shaped, steps.size());
+        boolean selects = !choices.selection().equals(formerSelection);
+        submitParts(all, program, answer -> {
             holding.release();
             if (selects && !(answer instanceof ClientReply.Ran ran && ran.end() == ClientReply.Ran.End.DONE)) {
                 undoSelect();
             }
-            Reply reply = manner.reply(connection, this::shaped, answer);
-            steps.forEach(step -> output.arrived(reply.sizeBytes() / steps.size()));
-            boolean fits = output.mayKeep(reply.sizeBytes(), program);
-            pending.set(fits ? reply : manner.reply(connection, this::shaped, RespOutput.noRoomFor(program)));
-            connection.session().noteIfSlow(user, "exec", null, startNs, System.nanoTime());
+            shown.accept(answer);
         });
         if (selects) {
             // Later commands wait, because their database depends on whether the transaction runs.
-            var _ = connection.pipeline().alone(Future::succeededFuture);
+            responder.machine.holdUntilAnswered();
         }
     }
 
     private void undoSelect() {
         if (formerSelection != null) {
-            connection.session().select(formerSelection);
+            choices.select(formerSelection);
         }
     }
 
-    private void submitParts(TransactionKeys all, ReplySink sink) {
-        int timeoutMs = connection.loop().config().requestTimeoutMs();
-        Options options = connection.session().options();
+    private void submitParts(TransactionKeys all, Operation.Program whole, ReplySink sink) {
+        int timeoutMs = loop.config().requestTimeoutMs();
+        Options options = choices.options();
         Parts parts = new Parts(all, steps, sink);
         Pipeline.Kind kind = watches || showsVersions ? Pipeline.Kind.LONE_TRANSACTION : Pipeline.Kind.TRANSACTION;
         for (Parts.Part part : parts.all()) {
             Operation.Program program = part.program();
-            Set<Key> keys = watches ? all.keys() : program.keys();
+
             ClientRequest request = options.request(all.bucket(), part.key(), program, timeoutMs);
-            connection.pipeline().submitProgram(all.bucket(), kind, request, keys, this::send, answer -> {
-                boolean fits = parts.all().size() == 1 || holding.tryResize(holding.bytes() + answer.heapBytes());
-                parts.onReply(part, fits ? answer : RespOutput.noRoomFor(program));
+            Set<Key> keys = OrderKeys.of(all.bucket(), request, watches ? all.keys() : program.keys());
+            responder.machine.pipeline().submitProgram(kind, request, keys, this::send, answer -> {
+                parts.onReply(part, parts.all().size() == 1 || keep(answer, whole) ? answer : ReplyMemory.NO_ROOM);
             });
         }
     }
 
+    /** Charges the answer of one part until the others have theirs. Only a transaction that reads can be refused. */
+    private boolean keep(ClientReply answer, Operation whole) {
+        long bytes = holding.bytes() + answer.heapBytes();
+        if (whole.onlyReads()) {
+            return holding.tryResize(bytes);
+        }
+        holding.resize(bytes);
+        return true;
+    }
+
     /** The program has had its turn on the watched keys too, so even a pipelined {@code WATCH} is answered by now. */
-    private void send(ClientRequest asked, ReplySink sink) {
+    private void send(ClientRequest asked, Consumer<ClientReply> sink) {
         if (failedWatch != null) {
-            sink.reply(failedWatch);
+            sink.accept(failedWatch);
             return;
         }
         List<Step> ofPart = ((Operation.Program) asked.operation()).steps();
         var program = new Operation.Program(ofPart, List.copyOf(watched.values()), Operation.Program.OnUnmet.GO_ON);
-        var request = new ClientRequest(
-                asked.key(), program, asked.levels(), null, 0, asked.timeoutMs(), asked.id(), asked.explain(), 0);
-        connection.store.submit(request, sink);
+        responder.shell.submit(asked.withOperation(program).from(0), sink);
     }
 
     private Reply shaped(ClientReply answer) {
@@ -254,7 +261,7 @@ public final class Transaction {
     }
 
     private @Nullable Rights presentRights() {
-        User user = connection.admission().visitor().user();
+        User user = choices.visitor().user();
         return user != null ? user.rights() : null;
     }
 

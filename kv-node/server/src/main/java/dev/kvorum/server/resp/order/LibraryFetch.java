@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.order;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.StoredLibraries;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -10,6 +11,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Library;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.ReplySink;
@@ -17,7 +19,6 @@ import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.memory.Holding;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,17 +27,14 @@ import java.util.stream.Stream;
 /**
  * Reads a bucket's libraries, and then submits a request together with those whose functions it calls. Nothing is
  * cached, so a call sees each {@code FUNCTION LOAD} that any node has acknowledged.
- *
- * @param reads carries out the read
- * @param next gets the request with its libraries
  */
-public record LibraryFetch(CurrentRing.Bucket bucket, Allowance memory, Requests reads, Requests next)
-        implements Requests {
+public record LibraryFetch(CurrentRing.Bucket bucket, Allowance memory, Requests store) implements Requests {
 
     /** With one slot, the home reads the libraries itself. */
-    public static boolean isNeeded(CurrentRing.Bucket bucket, Operation operation) {
+    public static boolean isNeeded(BucketSettings bucket, Operation operation) {
         return bucket.scripts()
                 && !bucket.oneSlot()
+                && Programs.isProgram(operation)
                 && calls(operation).findAny().isPresent();
     }
 
@@ -46,19 +44,11 @@ public record LibraryFetch(CurrentRing.Bucket bucket, Allowance memory, Requests
         return command.equals("FUNCTION") && !bucket.oneSlot() ? StoredLibraries.keyBeside(named) : named;
     }
 
-    /** The keys on which the request needs its turn, so that it keeps its order with {@code FUNCTION} too. */
-    public Set<Key> lines(ClientRequest request, Set<Key> keys) {
-        Set<Key> lines = new LinkedHashSet<>(keys);
-        lines.add(request.key());
-        lines.add(KeyOrder.lineOf(keyOf(bucket, "FUNCTION")));
-        return lines;
-    }
-
     @Override
     public void submit(ClientRequest request, ReplySink sink) {
         long startNs = System.nanoTime();
         Key key = keyOf(bucket, "FUNCTION");
-        reads.submit(
+        store.submit(
                 new ClientRequest(key, new Operation.Read(), bucket.levels(), null, 0, request.timeoutMs()), reply -> {
                     if (reply instanceof ClientReply.Value value) {
                         int leftMs = (int) Math.max(1, request.timeoutMs() - (System.nanoTime() - startNs) / 1_000_000);
@@ -77,17 +67,7 @@ public record LibraryFetch(CurrentRing.Bucket bucket, Allowance memory, Requests
             sink.reply(ClientReply.Failed.notApplied(ErrorCode.OVERLOADED, "this node has no memory for the library"));
             return;
         }
-        var request = new ClientRequest(
-                asked.key(),
-                operation,
-                asked.levels(),
-                null,
-                0,
-                asked.timeoutMs(),
-                asked.id(),
-                asked.explain(),
-                asked.connection());
-        next.submit(request, reply -> {
+        store.submit(asked.withOperation(operation), reply -> {
             holding.release();
             sink.reply(reply);
         });

@@ -41,13 +41,12 @@ public final class Parts {
         this.bucket = all.bucket();
         this.sink = sink;
         // A retry may come without its WATCH, and must still have the same key.
-        Part part = partOf(Stream.concat(
-                        steps.stream().flatMap(step -> TransactionKeys.keysOf(step).stream()), all.keys().stream())
+        Part part = partOf(Stream.concat(steps.stream().flatMap(step -> step.namedKeys().stream()), all.keys().stream())
                 .findFirst()
                 .orElseGet(() -> steps.getFirst().key()));
         for (int place = 0; place < steps.size(); place++) {
             Step step = steps.get(place);
-            boolean isKeyless = TransactionKeys.keysOf(step).isEmpty();
+            boolean isKeyless = step.namedKeys().isEmpty();
             part = isKeyless ? part : partOf(step.key());
             part.steps.add(isKeyless ? new Step(part.key.inDatabase(step.key().database()), step.operation()) : step);
             part.places.add(place);

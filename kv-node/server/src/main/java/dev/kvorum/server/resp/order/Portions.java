@@ -1,14 +1,14 @@
 package dev.kvorum.server.resp.order;
 
+import dev.kvorum.core.node.connection.Store;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
-import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.door.Requests;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Runs a program that need not be atomic. If its values prove too large for one, which only the home can know, it runs
@@ -16,15 +16,15 @@ import java.util.List;
  */
 public final class Portions {
 
-    private final Requests store;
+    private final Store store;
     private final ClientRequest whole;
     private final List<Step> steps;
-    private final ReplySink each;
-    private final ReplySink ended;
+    private final Consumer<ClientReply> each;
+    private final Consumer<ClientReply> ended;
     private int mostSteps;
     private int done;
 
-    private Portions(Requests store, ClientRequest whole, ReplySink each, ReplySink ended) {
+    private Portions(Store store, ClientRequest whole, Consumer<ClientReply> each, Consumer<ClientReply> ended) {
         this.store = store;
         this.whole = whole;
         this.steps = ((Operation.Program) whole.operation()).steps();
@@ -38,7 +38,7 @@ public final class Portions {
      *
      * @param each gets the reply to each step that has run, in their order
      */
-    public static Requests of(Requests store, ReplySink each) {
+    public static Store of(Store store, Consumer<ClientReply> each) {
         return (request, sink) -> new Portions(store, request, each, sink).submitNext();
     }
 
@@ -54,7 +54,7 @@ public final class Portions {
     private void onReply(ClientReply reply) {
         boolean goesOn;
         if (reply instanceof ClientReply.Ran ran) {
-            ran.steps().forEach(each::reply);
+            ran.steps().forEach(each);
             done += ran.steps().size();
             goesOn = done < steps.size();
         } else {
@@ -64,7 +64,7 @@ public final class Portions {
         if (goesOn) {
             submitNext();
         } else {
-            ended.reply(reply);
+            ended.accept(reply);
         }
     }
 

@@ -1,4 +1,4 @@
-/** Keeps the order of requests, and lets those that wait share a round trip or a walk. It knows no socket. */
+/** Turns a command into the requests or the walk that carry it out. It knows no socket. */
 @NullMarked
 package dev.kvorum.server.resp.order;
 

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.pubsub;
 
+import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.pubsub.ChannelRights;
@@ -10,6 +11,7 @@ import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -109,8 +111,12 @@ public final class ChannelCommands {
             return;
         }
         var message = BrokerMessage.Published.on(channel, arguments.bytes(2));
+        BucketSettings settings = buckets.apply(connection).settings();
         Consumer<OptionalLong> answer = receivers -> {
             Reply reply = receivers.isPresent() ? Reply.number(receivers.getAsLong()) : TOO_MANY_MESSAGES;
+            if (receivers.isEmpty()) {
+                connection.pipeline().onRefused(settings, Gate.REFUSAL);
+            }
             if (node.broker().isBusy()) {
                 connection
                         .loop()
@@ -124,12 +130,13 @@ public final class ChannelCommands {
         Runnable publish =
                 () -> node.broker().publish(message, connection.loop().context(), answer);
         connection
-                .pipeline()
+                .listening()
                 .writeAlone(
                         buckets.apply(connection),
                         message.content().length <= Budget.LARGE_VALUE_BYTES
                                 ? publish
-                                : Subscriber.of(connection, node).whenLinksAreFree(message, publish));
+                                : Subscriber.of(connection, node)
+                                        .whenLinksAreFree(buckets.apply(connection), message, publish));
     }
 
     private void count(RespConnection connection, Arguments arguments) {

@@ -1,18 +1,22 @@
 package dev.kvorum.server.resp.pubsub;
 
+import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.ChannelRights;
 import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.door.BrokerShell;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.memory.TopicMemory;
+import dev.kvorum.server.resp.connection.LaterReply;
 import dev.kvorum.server.resp.connection.Listening;
-import dev.kvorum.server.resp.connection.PendingReply;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Reply;
@@ -38,8 +42,8 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     final BrokerShell broker;
     final long id;
 
-    @Nullable
-    BlockedCall blocked;
+    /** The bucket of the blocking command that is running. */
+    CurrentRing.@Nullable Bucket blockedIn;
 
     private final NodeView node;
     private final Context context;
@@ -109,7 +113,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     /** Makes the change, and replies when the other nodes know it. Messages meanwhile queue behind that reply. */
     void announce(BrokerInput change, Reply reply) {
-        PendingReply.Later place = connection.replyLater();
+        LaterReply place = connection.replyLater();
         whenSynced = () -> connection.listening().end(place, reply);
         broker.step(change);
         broker.step(new BrokerInput.Sync(id));
@@ -119,21 +123,25 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
      * Returns a task that runs {@code publish} once little waits for the links, or refuses the command after half of
      * the request timeout. A full link would drop a large message, although its publisher was told of receivers.
      */
-    Runnable whenLinksAreFree(Published message, Runnable publish) {
+    Runnable whenLinksAreFree(CurrentRing.Bucket bucket, Published message, Runnable publish) {
         unpublished.resize((long) Budget.LARGE_VALUE_COPIES * message.sizeBytes());
         return () -> publishOrWait(
-                publish, Clock.nowMs() + connection.loop().config().requestTimeoutMs() / 2);
+                bucket, publish, Clock.nowMs() + connection.loop().config().requestTimeoutMs() / 2);
     }
 
-    private void publishOrWait(Runnable publish, long untilMs) {
-        if (!broker.isBusy()) {
+    private void publishOrWait(CurrentRing.Bucket bucket, Runnable publish, long untilMs) {
+        if (!broker.isBusy() && !connection.pipeline().isStopped()) {
             unpublished.release();
             publish.run();
         } else if (Clock.nowMs() < untilMs && unpublished.bytes() > 0) {
-            connection.loop().after(LOOK_AGAIN_MS, () -> publishOrWait(publish, untilMs));
+            connection.loop().after(LOOK_AGAIN_MS, () -> publishOrWait(bucket, publish, untilMs));
         } else {
             unpublished.release();
-            connection.listening().end(Reply.error("BUSY overloaded too many messages wait to be sent; try again"));
+            connection
+                    .listening()
+                    .fail(
+                            bucket,
+                            Failed.notApplied(ErrorCode.OVERLOADED, "too many messages wait to be sent; try again"));
         }
     }
 
@@ -147,19 +155,9 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     }
 
     @Override
-    public boolean isBlocked() {
-        return blocked != null && blocked.hasJoined();
-    }
-
-    @Override
-    public void stopWaiting() {
-        unblock(Answer.NIL_ARRAY);
-    }
-
-    @Override
     public void checkRights() {
-        if (blocked != null) {
-            deletion(blocked.bucket()).map(Answer::error).ifPresent(this::unblock);
+        if (blockedIn != null) {
+            deletion(blockedIn.number()).map(Answer::error).ifPresent(this::unblock);
         }
         Optional<String> deleted = all().stream()
                 .flatMap(topic -> deletion(topic.baseBucket()).stream())
@@ -175,9 +173,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     @Override
     public void leave() {
-        if (blocked != null) {
-            blocked.abandon();
-        }
+
         broker.forget(id);
         broker.step(new BrokerInput.Leave(id, all()));
         topics.clear();
@@ -216,9 +212,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     @Override
     public void onWake(Topic key) {
-        if (blocked != null) {
-            blocked.onWake(key);
-        }
+        connection.tell(machine -> machine.onWake(key));
     }
 
     @Override
@@ -232,14 +226,12 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     public void onMissed() {
         broker.onTooSlow();
         leave();
-        connection.abort();
+        connection.tell(Connection::expel);
     }
 
     @Override
     public void unblock(Answer answer) {
-        if (blocked != null) {
-            blocked.stop(answer);
-        }
+        connection.tell(machine -> machine.unblock(answer));
     }
 
     boolean isAdmitted() {
@@ -249,7 +241,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     private void endOnce(String error) {
         if (!isEnding) {
             isEnding = true;
-            stopWaiting();
+            unblock(Answer.NIL_ARRAY);
             connection.refuseAndEnd(error);
         }
     }

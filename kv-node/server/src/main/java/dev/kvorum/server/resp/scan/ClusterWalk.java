@@ -14,6 +14,7 @@ import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.CurrentRing;
@@ -58,7 +59,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     }
 
     private Future<Found> after(ScanPosition position, int limit, byte[] prefix) {
-        if (!connection.loop().connections().contains(connection)) {
+        if (connection.pipeline().isStopped()) {
             return Future.failedFuture(new Refusal("ERR the connection is closed"));
         }
         Context loop = Objects.requireNonNull(Vertx.currentContext());
@@ -123,7 +124,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
             throw new Refusal("ERR value_too_large the keys take more than " + MAX_NAMES_BYTES + " bytes; use SCAN");
         }
         if (!holding.tryResize(bytes)) {
-            throw new Refusal(RespConnection.NO_ROOM);
+            throw new Refusal(ErrorLines.NO_ROOM);
         }
         names.add(name);
     }
@@ -147,7 +148,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         return connection
                 .loop()
                 .walks()
-                .runShared(List.of(visible, connection.session().options().chosen()), walk -> clear(walk, begun))
+                .runShared(List.of(visible, connection.choices().options().chosen()), walk -> clear(walk, begun))
                 .onSuccess(_ -> {
                     if (begun.get() == 0) {
                         noteSharedDeletions(startNs);
@@ -181,7 +182,10 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
                 ? 1
                 : Math.min(levels.write(), bucket.levels().write());
         var achieved = new Achieved(replicas, 1, levels.durability(), 0, Achieved.Repair.NONE_NEEDED);
-        connection.pipeline().noteWrites(Key.slotsOf(bucket.keyNumber()), achieved, startNs);
+        SlotRange slots = Key.slotsOf(bucket.keyNumber());
+        int factor =
+                Objects.requireNonNull(connection.choices().founded()).ring().factor();
+        connection.pipeline().writes().onWritten(slots.first(), slots.end() - 1, achieved, factor, startNs / 1_000_000);
     }
 
     /** The failure of a command that may have deleted keys. {@code BUSY} would promise that nothing was applied. */
@@ -204,14 +208,14 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     private ClientRequest deletion(Key key) {
         int timeoutMs = connection.loop().config().requestTimeoutMs();
         return Options.NONE
-                .with(connection.session().options().chosen())
+                .with(connection.choices().options().chosen())
                 .request(visible.bucket(), key, new Operation.Delete(Condition.NONE), timeoutMs);
     }
 
     private Future<Void> delete(Key key) {
-        return connection
-                .pipeline()
-                .ask(deletion(key))
+        Promise<ClientReply> answer = Promise.promise();
+        connection.pipeline().submitOfWalk(deletion(key), answer::complete);
+        return answer.future()
                 .compose(reply -> reply instanceof ClientReply.Failed failed
                         ? Future.failedFuture(new Refusal(ErrorLines.of(failed)))
                         : Future.succeededFuture());

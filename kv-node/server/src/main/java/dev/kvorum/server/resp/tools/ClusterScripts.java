@@ -11,6 +11,7 @@ import dev.kvorum.server.resp.tools.inquiry.Inquiries;
 import dev.kvorum.server.resp.tools.inquiry.Scope;
 import dev.kvorum.server.resp.tools.inquiry.SharedRounds;
 import dev.kvorum.server.resp.tools.inquiry.Topic;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
 import io.netty.channel.ChannelFutureListener;
@@ -78,7 +79,7 @@ public final class ClusterScripts {
     public void fetch(RespConnection connection, int bucket, String sha, long keptBytes, Runnable rest) {
         var holding = new Holding(connection.loop().budget().clients());
         if (!holding.tryResize(keptBytes)) {
-            throw new Refusal(RespConnection.NO_ROOM);
+            throw new Refusal(ErrorLines.NO_ROOM);
         }
         // A connection that closes may never give the command its turn.
         ChannelFutureListener release = _ -> holding.release();

@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.tools;
 
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Peers;
+import dev.kvorum.server.resp.connection.Acceptor;
 import dev.kvorum.server.resp.connection.RespLoop;
 import dev.kvorum.server.resp.tools.clients.ClientCommands;
 import dev.kvorum.server.resp.tools.inquiry.Inquiries;
@@ -26,12 +27,13 @@ public final class Tools {
     public final ClusterScripts scripts;
 
     private final List<RespLoop> loops = new CopyOnWriteArrayList<>();
+    private final List<Acceptor> acceptors = new CopyOnWriteArrayList<>();
 
     /** @param context the event loop on which the answers of loops and nodes are put together */
     public Tools(NodeView node, Context context, Peers peers, NodeFigures.Store store) {
         Inquiries inquiries = new Inquiries(context, peers);
         this.node = node;
-        this.clients = new ClientCommands(node, inquiries, loops);
+        this.clients = new ClientCommands(node, inquiries, acceptors);
         this.statistics = new Statistics(node, inquiries, new NodeFigures(node, loops, store));
         this.reports = new ReportCommands(node, inquiries, statistics);
         this.slowCommands = new SlowCommands(node.access().slowLog(), inquiries);
@@ -40,7 +42,8 @@ public final class Tools {
     }
 
     /** Adds a loop that has started. May be called from any thread. */
-    public void add(RespLoop loop) {
-        loops.add(loop);
+    public void add(Acceptor acceptor) {
+        loops.add(acceptor.loop());
+        acceptors.add(acceptor);
     }
 }

@@ -16,6 +16,9 @@ public final class ErrorLines {
     /** In place of {@code nodes_too_old}, while a new cluster has not reached its feature level. */
     public static final String NEW_CLUSTER = "LOADING starting the nodes of this new cluster are still registering";
 
+    /** The error for a command that would fit into the node's memory, if other clients had not taken it. */
+    public static final String NO_ROOM = "BUSY overloaded this node is short of memory; try again";
+
     private ErrorLines() {}
 
     public static String of(Failed failed) {

@@ -154,6 +154,11 @@ public final class RespParser {
         return early.count() > 0;
     }
 
+    /** Whether a command is being skipped that gets its error only at its end. */
+    public boolean isSkippingUnrefused() {
+        return skipping == Skip.NO_ROOM;
+    }
+
     /** Frees the memory of the present command. Its arguments cannot be read afterwards. */
     public void forget() {
         early.clear();

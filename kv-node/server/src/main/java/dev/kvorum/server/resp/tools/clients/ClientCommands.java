@@ -3,12 +3,12 @@ package dev.kvorum.server.resp.tools.clients;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.resp.connection.Acceptor;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.ClientLine;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
-import dev.kvorum.server.resp.connection.RespLoop;
 import dev.kvorum.server.resp.tools.inquiry.Inquiries;
 import dev.kvorum.server.resp.tools.inquiry.Scope;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -44,7 +44,7 @@ public final class ClientCommands {
     private final Inquiries inquiries;
     private final Clients clients;
 
-    public ClientCommands(NodeView node, Inquiries inquiries, List<RespLoop> loops) {
+    public ClientCommands(NodeView node, Inquiries inquiries, List<Acceptor> loops) {
         this.node = node;
         this.inquiries = inquiries;
         this.clients = new Clients(inquiries, loops, node.broker());
@@ -105,7 +105,7 @@ public final class ClientCommands {
     private boolean isInCache(RespConnection connection) {
         CurrentRing founded = node.founded();
         CurrentRing.Bucket bucket =
-                founded == null ? null : connection.session().bucket(founded);
+                founded == null ? null : connection.choices().bucket(founded);
         return bucket != null && bucket.settings().cacheLimit() != null;
     }
 

@@ -4,6 +4,7 @@ import dev.kvorum.core.access.User;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.wire.RespClient;
 import java.util.Set;
@@ -35,16 +36,23 @@ record ClientFilter(
     /** Called on the connection's event loop. */
     boolean matches(RespConnection connection) {
         RespClient client = connection.client();
-        return connection.admission().userName().equals(user)
-                && (!user.equals(User.ANY_NAME)
-                        || connection.admission().visitor().hasNoCredentials())
+        return isOfUser(connection)
                 && (ids.isEmpty() || ids.contains(client.id()))
                 && client.id() != exceptId
                 && (type == null || type.equals(connection.listening().isSubscribed() ? "pubsub" : "normal"))
                 && (address == null || address.equals(client.address()))
                 && (localAddress == null || localAddress.equals(client.localAddress()))
-                && (minAgeSeconds == 0 || client.ageSeconds(connection.loop().nowMs()) >= minAgeSeconds)
-                && connection.channel().isActive();
+                && (minAgeSeconds == 0 || client.ageSeconds(connection.loop().nowMs()) >= minAgeSeconds);
+    }
+
+    /** A connection with a revoked password still belongs to its user, who may want to be sure of its end. */
+    private boolean isOfUser(RespConnection connection) {
+        ConnectionAuth visitor = connection.admission().visitor();
+        if (visitor.isRevoked()) {
+            return !user.equals(User.ANY_NAME) && user.equals(visitor.name());
+        }
+        return connection.admission().userName().equals(user)
+                && (!user.equals(User.ANY_NAME) || visitor.hasNoCredentials());
     }
 
     void write(WireWriter out) {

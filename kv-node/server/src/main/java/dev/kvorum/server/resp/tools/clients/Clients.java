@@ -2,13 +2,14 @@ package dev.kvorum.server.resp.tools.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.core.node.connection.Settled;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.door.BrokerShell;
+import dev.kvorum.server.resp.connection.Acceptor;
 import dev.kvorum.server.resp.connection.ClientLine;
 import dev.kvorum.server.resp.connection.RespConnection;
-import dev.kvorum.server.resp.connection.RespLoop;
 import dev.kvorum.server.resp.tools.inquiry.Inquiries;
 import dev.kvorum.server.resp.tools.inquiry.Scope;
 import dev.kvorum.server.resp.tools.inquiry.SharedRounds;
@@ -17,9 +18,11 @@ import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Finds a user's connections on all event loops of this node, and asks the other nodes for theirs. */
 final class Clients {
@@ -32,20 +35,40 @@ final class Clients {
 
     private static final int SLICE_CONNECTIONS = 256;
 
+    private static final String IN_DOUBT =
+            "TIMEOUT timeout the connections are closed, but the outcome of a write that was in flight is unknown";
+
+    /** What {@code CLIENT KILL} has done. Nodes of release 0.3.0 send and read only the count. */
+    private record Killed(long count, boolean isInDoubt) {
+        static final Killed NONE = new Killed(0, false);
+
+        static Killed read(WireReader in) {
+            return new Killed(in.getVar(), in.remaining() > 0 && in.getByte() != 0);
+        }
+
+        byte[] toBytes() {
+            return Inquiries.bytes(out -> out.putVar(count).putByte(isInDoubt ? 1 : 0));
+        }
+
+        Killed plus(Killed other) {
+            return new Killed(count + other.count, isInDoubt || other.isInDoubt);
+        }
+    }
+
     private final Inquiries inquiries;
-    private final List<RespLoop> loops;
+    private final List<Acceptor> loops;
     private final BrokerShell broker;
     private final SharedRounds<ClientFilter, byte[]> ofNode;
     private final SharedRounds<ClientFilter, byte[]> ofCluster;
 
-    Clients(Inquiries inquiries, List<RespLoop> loops, BrokerShell broker) {
+    Clients(Inquiries inquiries, List<Acceptor> loops, BrokerShell broker) {
         this.inquiries = inquiries;
         this.loops = loops;
         this.broker = broker;
         this.ofNode = new SharedRounds<>(inquiries, this::listHere, lines -> lines.length / BYTES_PER_MS);
         this.ofCluster = new SharedRounds<>(inquiries, this::listEverywhere, lines -> lines.length / BYTES_PER_MS);
         inquiries.serve(Topic.LIST, in -> ofNode.next(ClientFilter.read(in)).map(Clients::listAnswer));
-        inquiries.serve(Topic.KILL, in -> killHere(ClientFilter.read(in)).map(Clients::countAnswer));
+        inquiries.serve(Topic.KILL, in -> killHere(ClientFilter.read(in)).map(Killed::toBytes));
         inquiries.serve(
                 Topic.UNBLOCK,
                 in -> Future.succeededFuture(countAnswer(unblockHere(in.getVar(), in.getText(), in.getText()))));
@@ -58,8 +81,12 @@ final class Clients {
     /** Closes and counts the connections. All nodes do so at once, or a client that reconnects could be hit twice. */
     Future<Long> kill(Scope scope, ClientFilter filter) {
         var asked = inquiries.ask(inquiries.others(scope), Topic.KILL, filter::write);
-        Future<Long> here = asked.failed() ? Future.succeededFuture(0L) : killHere(filter);
-        return asked.compose(answers -> here.map(own -> own + sum(answers.values())));
+        Future<Killed> here = asked.failed() ? Future.succeededFuture(Killed.NONE) : killHere(filter);
+        return asked.compose(answers -> here.map(own -> {
+            Killed all = answers.values().stream().map(Killed::read).reduce(own, Killed::plus);
+            Refusal.throwIfAny(all.isInDoubt ? IN_DOUBT : null);
+            return all.count;
+        }));
     }
 
     /** Ends a blocking command with the error, or as at its timeout if that is empty. Counts 1 if there was one. */
@@ -105,17 +132,28 @@ final class Clients {
 
     private Future<byte[]> listHere(ClientFilter filter) {
         StringBuilder lines = new StringBuilder();
-        return visit(filter, connection -> lines.append(ClientLine.of(connection)))
+        return visit(filter, connection -> lines.append(isConnected(connection) ? ClientLine.of(connection) : ""))
                 .map(_ -> lines.toString().getBytes(UTF_8));
     }
 
-    private Future<Long> killHere(ClientFilter filter) {
-        long[] killed = {0};
+    /** Ends when nothing is in flight, also of matching connections that had closed already, which are not counted. */
+    private Future<Killed> killHere(ClientFilter filter) {
+        List<Future<Killed>> each = new ArrayList<>();
         return visit(filter, connection -> {
+                    int count = isConnected(connection) ? 1 : 0;
+                    Promise<Killed> settled = Promise.promise();
+                    each.add(settled.future());
                     connection.abort();
-                    killed[0]++;
+                    connection
+                            .machine()
+                            .whenSettled(how -> settled.complete(new Killed(count, how == Settled.IN_DOUBT)));
                 })
-                .map(_ -> killed[0]);
+                .compose(_ -> inquiries.here(Future.all(each)))
+                .map(_ -> each.stream().map(Future::result).reduce(Killed.NONE, Killed::plus));
+    }
+
+    private static boolean isConnected(RespConnection connection) {
+        return connection.channel().isActive() && !connection.machine().isClosed();
     }
 
     private static byte[] countAnswer(long count) {
@@ -129,12 +167,12 @@ final class Clients {
     /** Runs the action for each matching connection on its own event loop. The loops take turns. */
     private Future<Void> visit(ClientFilter filter, Consumer<RespConnection> action) {
         Future<Void> visited = Future.succeededFuture();
-        for (RespLoop loop : loops) {
+        for (Acceptor acceptor : loops) {
             visited = visited.compose(_ -> {
                 Promise<Void> done = Promise.promise();
                 Inquiries.execute(
-                        loop.context(),
-                        () -> inSlices(() -> visit(List.copyOf(loop.connections()), filter, action, done)));
+                        acceptor.loop().context(),
+                        () -> inSlices(() -> visit(withUnsettled(acceptor), filter, action, done)));
                 return done.future();
             });
         }
@@ -155,6 +193,11 @@ final class Clients {
         } else {
             inSlices(() -> visit(left.subList(count, left.size()), filter, action, done));
         }
+    }
+
+    private static List<RespConnection> withUnsettled(Acceptor acceptor) {
+        return Stream.concat(acceptor.connections().stream(), acceptor.unsettled().stream())
+                .toList();
     }
 
     private void inSlices(Runnable slice) {

@@ -28,7 +28,7 @@ final class Monitor {
     Monitor(RespConnection connection) {
         this.connection = connection;
         this.user = connection.admission().userName();
-        this.bucket = connection.session().bucketName();
+        this.bucket = connection.choices().bucketName();
         connection.listening().becomeMonitor(() -> hasStopped = true);
     }
 

@@ -96,11 +96,11 @@ final class Taps {
         }
         CurrentRing founded = node.founded();
         CurrentRing.Bucket bucket =
-                founded == null ? null : connection.session().bucket(founded);
+                founded == null ? null : connection.choices().bucket(founded);
         for (Tap tap : taps) {
             if (tap.viewer.maySee(connection, bucket == null ? null : bucket.name(), command, arguments)) {
                 tap.add(() ->
-                        MonitorLine.of(connection.session().databaseNumber(bucket), connection, command, arguments));
+                        MonitorLine.of(connection.choices().databaseNumber(bucket), connection, command, arguments));
             }
         }
     }

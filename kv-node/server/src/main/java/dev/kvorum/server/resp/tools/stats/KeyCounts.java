@@ -65,8 +65,8 @@ final class KeyCounts {
         if (founded == null) {
             return visible;
         }
-        var buckets = new TreeMap<>(connection.session().selectable(founded));
-        CurrentRing.Bucket present = connection.session().bucket(founded);
+        var buckets = new TreeMap<>(connection.choices().selectable(founded));
+        CurrentRing.Bucket present = connection.choices().bucket(founded);
         if (present != null && !buckets.containsValue(present)) {
             // It was chosen by name, and has no number.
             buckets.put(0, present);

@@ -56,12 +56,12 @@ public final class ServerReport {
         this.counters = figures.counters();
         this.founded = node.founded();
         CurrentRing.Bucket bucket =
-                founded == null ? null : connection.session().bucket(founded);
+                founded == null ? null : connection.choices().bucket(founded);
         this.cache = bucket == null || bucket.settings().cacheLimit() == null ? null : bucket;
     }
 
     public static String mode(RespConnection connection) {
-        return connection.session().isSingleServer() ? "standalone" : "cluster";
+        return connection.choices().isSingleServer() ? "standalone" : "cluster";
     }
 
     public static long maxMemory(CurrentRing.@Nullable Bucket bucket) {
@@ -115,7 +115,7 @@ public final class ServerReport {
                 case "errorstats" ->
                     counters.names(CommandMeter.ERROR).forEach(row -> line(row, "count=" + counters.get(row)));
                 case "latencystats" -> counters.names(CommandMeter.COMMAND).forEach(this::percentiles);
-                case "cluster" -> line("cluster_enabled", connection.session().isSingleServer() ? 0 : 1);
+                case "cluster" -> line("cluster_enabled", connection.choices().isSingleServer() ? 0 : 1);
                 default -> databases.forEach(this::database);
             }
         }

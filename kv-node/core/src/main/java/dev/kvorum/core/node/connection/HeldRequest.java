@@ -1,32 +1,33 @@
-package dev.kvorum.server.resp.order;
+package dev.kvorum.core.node.connection;
 
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.server.resp.order.ConnectionOrder.Place;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a request back that is free to go, while its connection reads the commands that have arrived with it. They can
  * then {@linkplain JoinedRequest share} its round trip.
  */
-public final class HeldRequest {
+final class HeldRequest {
     private @Nullable Key line;
     private @Nullable Runnable begin;
 
     /** Holds the request that has queued for this {@linkplain KeyOrder#lineOf line}. */
-    public void hold(Key first, Runnable start) {
+    void hold(Key first, Runnable start) {
         end();
         line = first;
         begin = start;
     }
 
     /** Lets the held request go first, unless the next one will queue behind it anyway. */
-    public void before(Key next, @Nullable Place place) {
-        if (begin != null && place != Place.FIXED && !KeyOrder.lineOf(next).equals(line)) {
+    void before(Key next, ConnectionOrder.@Nullable Place place) {
+        if (begin != null
+                && place != ConnectionOrder.Place.FIXED
+                && !KeyOrder.lineOf(next).equals(line)) {
             end();
         }
     }
 
-    public void end() {
+    void end() {
         Runnable start = begin;
         if (start != null) {
             begin = null;

@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.order;
+package dev.kvorum.core.node.connection;
 
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.ClientReply;
@@ -8,20 +8,18 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.server.door.ReplySink;
-import dev.kvorum.server.door.Requests;
-import dev.kvorum.server.value.TransactionKeys;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A request that waits for its turn, and then takes those behind it along in one program. Otherwise each command of a
  * pipeline on one key would cost a round trip and a sync. The others find their reply when their own turn comes.
  */
-public final class JoinedRequest implements KeyOrder.Turn {
+final class JoinedRequest implements KeyOrder.Turn {
 
     private static final int MAX_WEIGHT = 128;
     private static final int MAX_BYTES = 262_144;
@@ -36,8 +34,8 @@ public final class JoinedRequest implements KeyOrder.Turn {
     private static final int MAX_APART = 4;
 
     private final ClientRequest request;
-    private final ReplySink sink;
-    private final Requests store;
+    private final Consumer<ClientReply> sink;
+    private final Store store;
     private final KeyOrder.Turn alone;
     private @Nullable JoinedRequest next;
     private @Nullable ClientReply known;
@@ -48,10 +46,10 @@ public final class JoinedRequest implements KeyOrder.Turn {
      * @param alone submits this request by itself
      * @param before the last command in the line, if any
      */
-    public JoinedRequest(
+    JoinedRequest(
             ClientRequest request,
-            ReplySink sink,
-            Requests store,
+            Consumer<ClientReply> sink,
+            Store store,
             KeyOrder.Turn alone,
             KeyOrder.@Nullable Turn before) {
         this.request = request;
@@ -69,7 +67,7 @@ public final class JoinedRequest implements KeyOrder.Turn {
     @Override
     public void begin(KeyOrder.Former former) {
         if (known != null) {
-            sink.reply(known);
+            sink.accept(known);
             return;
         }
         List<JoinedRequest> all = former == KeyOrder.Former.ANSWERED ? worthJoining(gather()) : List.of();
@@ -81,7 +79,7 @@ public final class JoinedRequest implements KeyOrder.Turn {
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         store.submit(
                 new ClientRequest(steps.getFirst().key(), program, request.levels(), null, 0, request.timeoutMs())
-                        .from(request.connection()),
+                        .joined(),
                 reply -> onReply(all, reply));
     }
 
@@ -124,12 +122,12 @@ public final class JoinedRequest implements KeyOrder.Turn {
         List<Step> steps = new ArrayList<>();
         all.forEach(each -> steps.addAll(Footprint.steps(each.request.key(), each.request.operation())));
         steps.stream()
-                .flatMap(step -> TransactionKeys.keysOf(step).stream())
+                .flatMap(step -> step.namedKeys().stream())
                 .findFirst()
-                .ifPresent(first -> steps.replaceAll(step -> step.key().slot() != first.slot()
-                                && TransactionKeys.keysOf(step).isEmpty()
-                        ? new Step(first, step.operation())
-                        : step));
+                .ifPresent(first -> steps.replaceAll(step ->
+                        step.key().slot() != first.slot() && step.namedKeys().isEmpty()
+                                ? new Step(first, step.operation())
+                                : step));
         return steps;
     }
 

@@ -1,8 +1,8 @@
-package dev.kvorum.server.resp.order;
+package dev.kvorum.core.node.connection;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.server.door.ReplySink;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * A read that waits for its connection's earlier commands on the same key. Reads that line up just behind it get its
  * reply, if their bytes had arrived before it began. Otherwise a pipeline would read a hot key once per round trip.
  */
-public final class WaitingRead implements KeyOrder.Turn {
+final class WaitingRead implements KeyOrder.Turn {
 
     /** Reads that share the first value that one of them gets. */
     private static final class Run {
@@ -20,7 +20,7 @@ public final class WaitingRead implements KeyOrder.Turn {
     }
 
     private final ClientRequest request;
-    private final ReplySink sink;
+    private final Consumer<ClientReply> sink;
     private final LongSupplier arrivals;
     private final Run run;
     private final KeyOrder.Turn alone;
@@ -32,11 +32,11 @@ public final class WaitingRead implements KeyOrder.Turn {
      * @param turns makes the turn that submits this read by itself, with the given sink
      * @param arrivals how often bytes have arrived on the connection
      */
-    public WaitingRead(
+    WaitingRead(
             ClientRequest request,
-            ReplySink sink,
+            Consumer<ClientReply> sink,
             KeyOrder.@Nullable Turn before,
-            Function<ReplySink, KeyOrder.Turn> turns,
+            Function<Consumer<ClientReply>, KeyOrder.Turn> turns,
             LongSupplier arrivals) {
         this.arrivals = arrivals;
         this.request = request;
@@ -55,7 +55,7 @@ public final class WaitingRead implements KeyOrder.Turn {
         if (run.value == null) {
             alone.begin(former);
         } else {
-            sink.reply(run.value);
+            sink.accept(run.value);
         }
     }
 
@@ -63,6 +63,6 @@ public final class WaitingRead implements KeyOrder.Turn {
         if (reply instanceof ClientReply.Value value) {
             run.value = value;
         }
-        sink.reply(reply);
+        sink.accept(reply);
     }
 }

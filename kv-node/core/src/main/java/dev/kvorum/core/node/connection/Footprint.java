@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.order;
+package dev.kvorum.core.node.connection;
 
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
@@ -8,7 +8,6 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
-import dev.kvorum.server.value.TransactionKeys;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -34,7 +33,7 @@ public final class Footprint {
     /** Whether all keys that the request names lie in this slot. */
     static boolean isWithin(int slot, ClientRequest request) {
         return steps(request.key(), request.operation()).stream()
-                .flatMap(step -> TransactionKeys.keysOf(step).stream())
+                .flatMap(step -> step.namedKeys().stream())
                 .allMatch(key -> key.slot() == slot);
     }
 

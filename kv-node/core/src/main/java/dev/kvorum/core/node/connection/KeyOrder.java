@@ -1,10 +1,10 @@
-package dev.kvorum.server.resp.order;
+package dev.kvorum.core.node.connection;
 
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,27 +12,25 @@ import org.jspecify.annotations.Nullable;
  * ended. Commands on other keys do not wait. As long as no two pending commands name the same key, this is only a hash
  * table of the keys in use, without an allocation per command.
  */
-public final class KeyOrder {
+final class KeyOrder {
 
     private static final byte[] WHOLE_BUCKET = {0};
     private static final int FIRST_CELLS = 32;
     private static final int KEPT_CELLS = 4_096;
 
     /** How the previous command on a key ended. The next command on that key gets this value when it begins. */
-    public enum Former {
+    enum Former {
         ANSWERED,
         /**
          * The previous command on the key timed out. The connection's next command on that key then fails without being
          * run, if it has itself been queued for longer than the request timeout.
          */
-        TIMED_OUT,
-        /** An earlier write has broken the {@link ConnectionOrder}. A write fails, and a read as after a timeout. */
-        BROKEN
+        TIMED_OUT
     }
 
     /** A command that waits until the connection's earlier commands on the same key have ended. */
     @FunctionalInterface
-    public interface Turn {
+    interface Turn {
         /** Begins the command. The key is now reserved for it. */
         void begin(Former former);
     }
@@ -71,12 +69,12 @@ public final class KeyOrder {
     private boolean beginning;
 
     /** Whether the key's bucket has one slot. As in Redis, the commands of all its databases then keep their order. */
-    public static boolean hasOneLine(Key key) {
+    static boolean hasOneLine(Key key) {
         return key.bucket() != key.baseBucket();
     }
 
     /** The key for which a command on this key has to queue. */
-    public static Key lineOf(Key key) {
+    static Key lineOf(Key key) {
         return hasOneLine(key) ? key.beside(WHOLE_BUCKET).inDatabase(0) : key;
     }
 
@@ -84,7 +82,7 @@ public final class KeyOrder {
      * Reserves a key for a command, so that later commands of the same connection on that key wait for it. Returns
      * false if an earlier command holds the key; the caller must then {@link #await} it.
      */
-    public boolean take(Key key) {
+    boolean take(Key key) {
         int cell = cellOf(key);
         if (cells[cell] != null) {
             return false;
@@ -100,21 +98,22 @@ public final class KeyOrder {
     /**
      * Queues a command for a key that another command has. It begins when all earlier commands on the key have ended.
      */
-    public void await(Key key, Turn turn) {
+    void await(Key key, Turn turn) {
         waiting.computeIfAbsent(key, first -> new ArrayDeque<>(2)).add(turn);
     }
 
     /** The last command that waits for the key; null if none does. */
-    public @Nullable Turn last(Key key) {
+    @Nullable
+    Turn last(Key key) {
         ArrayDeque<Turn> line = waiting.get(key);
         return line == null ? null : line.getLast();
     }
 
     /**
-     * Begins a command when it holds all these keys, perhaps at once. It queues for all of them now, so it waits only
-     * for earlier commands, and no two can wait for each other.
+     * Begins a command when it holds all these distinct keys, perhaps at once. It queues for all of them now, so it
+     * waits only for earlier commands, and no two can wait for each other.
      */
-    public void awaitAll(Set<Key> keys, Turn turn) {
+    void awaitAll(Collection<Key> keys, Turn turn) {
         Turn all = new AllKeys(keys.size(), turn);
         for (Key key : keys) {
             if (take(key)) {
@@ -130,7 +129,7 @@ public final class KeyOrder {
      * Normally that command starts within this call. If another waiting command is just being started further up the
      * stack, the start is deferred until that call returns, to avoid recursion.
      */
-    public void pass(Key key, Former former) {
+    void pass(Key key, Former former) {
         ArrayDeque<Turn> line = waiting.isEmpty() ? null : waiting.get(key);
         if (line == null) {
             remove(key);

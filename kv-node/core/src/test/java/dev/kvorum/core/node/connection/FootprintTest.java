@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.order;
+package dev.kvorum.core.node.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.kvorum.server.resp.order;
+package dev.kvorum.core.node.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,9 +10,9 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
-import dev.kvorum.server.door.ReplySink;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +20,7 @@ class WaitingReadTest {
 
     private static final ClientReply VALUE = new ClientReply.Value(KvObject.ABSENT, 0, Achieved.NOTHING);
 
-    private final List<ReplySink> submitted = new ArrayList<>();
+    private final List<Consumer<ClientReply>> submitted = new ArrayList<>();
     private final List<ClientReply> replies = new ArrayList<>();
     private long arrivals;
 
@@ -32,7 +32,7 @@ class WaitingReadTest {
         WaitingRead stronger = behind(second, 3);
         arrivals++;
         WaitingRead late = behind(second, 2);
-        submitted.removeFirst().reply(VALUE);
+        submitted.removeFirst().accept(VALUE);
 
         second.begin(KeyOrder.Former.ANSWERED);
         assertThat(submitted).isEmpty();

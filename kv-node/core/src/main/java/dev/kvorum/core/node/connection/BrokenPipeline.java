@@ -1,0 +1,149 @@
+package dev.kvorum.core.node.connection;
+
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.CrossSlot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Knows which writes were pipelined behind one that has failed for a temporary reason, and so must fail too (C2).
+ *
+ * <p>RESP does not mark the end of a pipeline. But a client that still lacks a reply when it sends a command is
+ * pipelining. So the connection withholds its last reply until the client pauses, and the pipeline ends only when that
+ * reply has left. A client that goes on sending is never let through: its connection ends instead.
+ */
+final class BrokenPipeline {
+    /** A pipeline that arrives in pieces may wait for a retransmission, or for the program that produces it. */
+    private static final int PAUSES_BETWEEN_PIECES = 5;
+
+    private static final int PAUSES_UNTIL_CLOSING = 20;
+    private static final int MIN_MS_UNTIL_CLOSING = 1_000;
+    private static final String DETAIL =
+            "this command was not run, because an earlier write of its pipeline has failed";
+
+    private final Shell shell;
+    private final ReplyQueue replies;
+    private final Runnable onPaused;
+    private Failed refusal = Failed.notApplied(ErrorCode.OVERLOADED, DETAIL);
+    private boolean isOn;
+    private boolean hasNewErrors;
+
+    /** How many replies must have left the queue for the client to have all errors. */
+    private long lastError;
+
+    private boolean arrivesInPieces;
+    private boolean hasPaused;
+    private boolean isCatchingUp;
+    private long silentSinceMs;
+    private long brokeAtMs;
+    private long waitedMs;
+    private @Nullable Runnable cancelTimer;
+
+    BrokenPipeline(Shell shell, ReplyQueue replies, Runnable onPaused) {
+        this.shell = shell;
+        this.replies = replies;
+        this.onPaused = onPaused;
+    }
+
+    /** Whether the commands of a connection keep their order in this bucket, as in a single Redis. */
+    static boolean concerns(BucketSettings bucket) {
+        return bucket.oneSlot() || bucket.traits().crossSlot() == CrossSlot.ORDER_BY_CONNECTION;
+    }
+
+    /** The other failures are the command's own, after which Redis goes on too. */
+    private static boolean isTemporary(ErrorCode code) {
+        return switch (code) {
+            case QUORUM_UNAVAILABLE, TIMEOUT, OVERLOADED, STARTING, FENCED, POSSIBLE_LOSS, SESSION_BEHIND -> true;
+            case STORAGE_FULL, BUCKET_FULL, NODES_TOO_OLD -> true;
+            case BAD_REQUEST, KEY_TOO_LARGE, VALUE_TOO_LARGE, BUCKET_UNKNOWN, SIBLING_LIMIT, WRONG_KIND -> false;
+            case IDEMPOTENCY_MISMATCH, CROSS_SLOT -> false;
+        };
+    }
+
+    boolean isOn() {
+        return isOn;
+    }
+
+    /** Returns whether the failure breaks the pipeline. */
+    boolean onFailed(Failed failed) {
+        if (!isTemporary(failed.code()) || failed.detail().equals(DETAIL)) {
+            return false;
+        }
+        refusal = Failed.notApplied(failed.code(), DETAIL);
+        hasNewErrors = true;
+        if (!isOn) {
+            isOn = true;
+            brokeAtMs = shell.nowMs();
+            waitedMs = 0;
+        }
+        return true;
+    }
+
+    /** Returns the error for a write of the broken pipeline. Further writes may be pipelined behind that one. */
+    Failed refuse() {
+        hasNewErrors |= shell.pipelinePauseMs() > 0;
+        return refusal;
+    }
+
+    boolean awaitsPause() {
+        return isOn && !hasPaused && (shell.pipelinePauseMs() > 0 || isCatchingUp);
+    }
+
+    /** Whether the client has kept the pipeline open for too long, as the many callers of a shared connection do. */
+    boolean isEndless() {
+        return awaitsPause()
+                && waitedMs > Math.max(MIN_MS_UNTIL_CLOSING, (long) PAUSES_UNTIL_CLOSING * shell.pipelinePauseMs());
+    }
+
+    /** Bytes arrive behind commands that have not begun, so they belong to the same pipeline. */
+    void onBytesBehindCommands(long nowMs) {
+        arrivesInPieces = true;
+        restartPause(nowMs);
+    }
+
+    /** Bytes arrive when all earlier commands have begun. */
+    void onBytes(long nowMs, long unsentBytes) {
+        if (isOn) {
+            lastError = hasNewErrors ? replies.added() : lastError;
+            hasNewErrors = false;
+            waitedMs += awaitsPause() ? nowMs - Math.max(silentSinceMs, brokeAtMs) : 0;
+            isOn = awaitsPause() || replies.removed() < lastError || unsentBytes > 0;
+        }
+        arrivesInPieces = isOn || !replies.isEmpty();
+        restartPause(nowMs);
+    }
+
+    /** The time in which the node did not read was no pause of the client, whose bytes may have waited meanwhile. */
+    void onReadingAgain(long nowMs) {
+        isCatchingUp = isOn;
+        restartPause(nowMs);
+    }
+
+    private void restartPause(long nowMs) {
+        silentSinceMs = nowMs;
+        hasPaused = false;
+        if (cancelTimer != null) {
+            cancelTimer.run();
+            cancelTimer = null;
+        }
+    }
+
+    /** The socket is being read, and no command waits. */
+    void watchForPause() {
+        if (cancelTimer == null) {
+            long pauseMs = (long) shell.pipelinePauseMs() * (arrivesInPieces ? PAUSES_BETWEEN_PIECES : 1);
+            // If the node itself has stalled, bytes may wait in the socket. It is read between the two timers.
+            cancelTimer = shell.after(
+                    Math.max(1, silentSinceMs + pauseMs - shell.nowMs()),
+                    () -> cancelTimer = shell.after(1, this::becomePaused));
+        }
+    }
+
+    private void becomePaused() {
+        cancelTimer = null;
+        hasPaused = true;
+        isCatchingUp = false;
+        onPaused.run();
+    }
+}

@@ -1,0 +1,191 @@
+package dev.kvorum.server.resp.connection;
+
+import dev.kvorum.core.access.User;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.server.access.ConnectionAuth;
+import dev.kvorum.server.door.BucketName;
+import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
+import dev.kvorum.server.value.Options;
+import dev.kvorum.server.value.RequestLevels;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** What a connection has chosen for its commands: the user, the bucket, and the options. */
+public final class Choices {
+    /**
+     * What {@code SELECT} or {@code KV.BUCKET} has chosen.
+     *
+     * @param bucket null for the one with which the connection began
+     * @param database of a Redis bucket, or {@link BucketSettings#NO_DATABASE}
+     * @param shown the number in {@code CLIENT LIST}, which may also be that of another kind of bucket
+     */
+    public record Selection(@Nullable String bucket, int database, int shown) {
+        static final Selection FIRST = new Selection(null, BucketSettings.NO_DATABASE, 0);
+    }
+
+    private final NodeView node;
+    private final ConnectionAuth visitor;
+    private Selection selection = Selection.FIRST;
+    private Options standingOptions = Options.NONE;
+    private boolean isInTransaction;
+    private boolean hasNamedBuckets;
+    private boolean hasPlainCommands;
+
+    // These hold for the present command only.
+    private @Nullable String bucketName;
+    private int database = BucketSettings.NO_DATABASE;
+    private Options options = Options.NONE;
+    private ReplyDetail manner = ReplyDetail.REDIS;
+    private boolean namesBucket;
+
+    Choices(NodeView node, ConnectionAuth visitor) {
+        this.node = node;
+        this.visitor = visitor;
+    }
+
+    ConnectionAuth visitor() {
+        return visitor;
+    }
+
+    String userName() {
+        User user = visitor.user();
+        return user == null ? User.ANY_NAME : user.name();
+    }
+
+    /** The number of the present command's database, or 0 if its bucket has none. */
+    public int databaseNumber(CurrentRing.@Nullable Bucket present) {
+        if (present == null || (Objects.equals(bucketName, selection.bucket) && database == selection.database)) {
+            return Math.max(0, selection.shown);
+        }
+        return present.isRedis()
+                ? present.database()
+                : Math.max(0, present.settings().database());
+    }
+
+    /** Forgets what the previous command has chosen for itself. */
+    void onCommand() {
+        namesBucket = false;
+        bucketName = selection.bucket;
+        database = selection.database;
+        options = standingOptions;
+        manner = ReplyDetail.REDIS;
+    }
+
+    /** The bucket of the present command; null for an anonymous client that has chosen none. */
+    public @Nullable String bucketName() {
+        return orDefault(bucketName);
+    }
+
+    private @Nullable String orDefault(@Nullable String name) {
+        User user = visitor.user();
+        return name == null && user != null ? user.rights().defaultBucket() : name;
+    }
+
+    /** The bucket or database of the present command; null if it does not exist. */
+    public CurrentRing.@Nullable Bucket bucket(CurrentRing founded) {
+        CurrentRing.Bucket bucket = find(founded, bucketName);
+        return bucket == null ? null : bucket.withDatabase(database);
+    }
+
+    /** How a client would name {@link #bucket}. */
+    public BucketName named(CurrentRing founded) {
+        CurrentRing.Bucket bucket = find(founded, bucketName);
+        return new BucketName(bucket == null ? String.valueOf(bucketName()) : bucket.name(), database);
+    }
+
+    private CurrentRing.@Nullable Bucket find(CurrentRing founded, @Nullable String chosen) {
+        String name = orDefault(chosen);
+        return name == null ? founded.database(0) : founded.bucket(name);
+    }
+
+    /** What {@code SELECT} would choose, by number. The user may lack the permissions. */
+    public SortedMap<Integer, CurrentRing.Bucket> selectable(CurrentRing founded) {
+        return founded.selectable(find(founded, selection.bucket), find(founded, null));
+    }
+
+    /** The node's ring; null until it has joined a cluster. */
+    public @Nullable CurrentRing founded() {
+        return node.founded();
+    }
+
+    /** Whether the connection is shown a single Redis server instead of a cluster. */
+    public boolean isSingleServer() {
+        CurrentRing founded = founded();
+        CurrentRing.Bucket bucket = founded == null ? null : find(founded, selection.bucket);
+        return (bucket != null && bucket.crossSlot()) || keepsToDatabases();
+    }
+
+    /** Whether {@code SELECT} chooses only among the databases of the connection's bucket. */
+    public boolean keepsToDatabases() {
+        CurrentRing founded = founded();
+        CurrentRing.Bucket bucket = founded == null ? null : find(founded, selection.bucket);
+        return founded != null && bucket != null && founded.isSingleServer(bucket);
+    }
+
+    /** The options of the present command. After {@code WATCH}, a read must not be older than what that has seen. */
+    public Options options() {
+        return isInTransaction ? options.with(options.chosen().withoutStaleReads()) : options;
+    }
+
+    /** Adds to the options of the present command. */
+    public void use(UnaryOperator<Options> change) {
+        options = change.apply(options);
+        manner = ReplyDetail.WITH_OUTCOME;
+    }
+
+    ReplyDetail manner() {
+        return options.explain() ? ReplyDetail.EXPLAINED : manner;
+    }
+
+    public Selection selection() {
+        return selection;
+    }
+
+    /** Chooses the bucket and database of all further commands. */
+    public void select(Selection chosen) {
+        selection = chosen;
+    }
+
+    public void setLevels(RequestLevels chosen) {
+        standingOptions = Options.NONE.with(chosen);
+    }
+
+    /** Chooses the bucket of the present command. */
+    public void use(BucketName name) {
+        bucketName = name.bucket();
+        database = name.database();
+        manner = ReplyDetail.WITH_OUTCOME;
+    }
+
+    /** The present command names its own bucket, which lets independent callers share a connection. */
+    public void share() {
+        namesBucket = true;
+        hasNamedBuckets = true;
+    }
+
+    void onKeysUsed(CurrentRing.Bucket bucket) {
+        hasPlainCommands |= !namesBucket && bucket.isOneUnit();
+    }
+
+    /** Whether all commands in buckets that keep their order have named the bucket, as those of the Java client do. */
+    boolean isShared() {
+        return hasNamedBuckets && !hasPlainCommands;
+    }
+
+    /** Whether the present command has options beyond those of the connection. */
+    boolean hasOwnOptions() {
+        return !options.equals(standingOptions);
+    }
+
+    /** Refuses levels that the bucket does not offer. */
+    void checkLevels(CurrentRing.Bucket bucket) {
+        options.chosen().check(bucket);
+    }
+
+    void setInTransaction(boolean isIn) {
+        isInTransaction = isIn;
+    }
+}

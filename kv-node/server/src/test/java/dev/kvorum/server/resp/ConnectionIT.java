@@ -1,0 +1,181 @@
+package dev.kvorum.server.resp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.access.Users;
+import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.server.config.DoorSettings;
+import dev.kvorum.server.door.DoorFixture;
+import dev.kvorum.server.door.FakeUsers;
+import dev.kvorum.server.door.RawSocket;
+import io.vertx.core.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Rules C1 to C3 of a connection, through a real socket and parser in front of a fake store. */
+class ConnectionIT {
+    private static final Failed FULL = Failed.notApplied(ErrorCode.BUCKET_FULL, "full");
+    private static final String BEHIND = "an earlier write of its pipeline has failed\r\n";
+    private static final String JOB = "x".repeat(8_000);
+    private static final String BULK = "$8000\r\n" + JOB + "\r\n";
+
+    private final DoorFixture fixture = new DoorFixture();
+    private final DoorSettings settings = DoorFixture.doors();
+    private final int port = fixture.listen(fixture.respDoor(settings));
+    private final RawSocket client = new RawSocket(port);
+    private final RawSocket other = new RawSocket(port);
+
+    @BeforeEach
+    void useRedisBucket() {
+        fixture.node.defaultBucket(BucketSettings.redis("default"));
+        fixture.node.raiseFeatureLevel();
+        assertThat(ask(client, "PING") + ask(other, "PING")).isEqualTo("+PONG\r\n+PONG\r\n");
+    }
+
+    @AfterEach
+    void close() {
+        client.close();
+        other.close();
+        fixture.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LPOP q 40", "MULTI\r\nLRANGE q 0 -1\r\nDEL q\r\nEXEC", "BLMPOP 0 1 q LEFT COUNT 40"})
+    void aWriteGetsItsReplyAlthoughOthersHaveTakenAllMemory(String take) {
+        for (int job = 0; job < 40; job++) {
+            ask(other, "RPUSH q " + JOB);
+        }
+        fixture.run(fixture.requests::hold);
+        client.send(take + "\r\n");
+        fixture.waitUntilHeld(1);
+        settings.budget().clients().add(settings.budget().clients().mostBytes());
+        fixture.run(fixture.requests::release);
+
+        assertThat(client.endSending().readAll().contains(BULK.repeat(40))).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "RPUSH q 1",
+                "MSET q 1 r 2",
+                "DEL k",
+                "FLUSHDB",
+                "PUBLISH q 1",
+                "BLPOP l 0",
+                "SELECT 1\r\nSET q 1",
+                "MULTI\r\nRPUSH q 1\r\nEXEC"
+            })
+    void noWriteRunsBehindOneThatAFullBucketHasRefused(String write) {
+        ask(client, "RPUSH l 1");
+        refuseJobs();
+
+        assertThat(client.send("HSET job f v\r\n" + write + "\r\nLLEN l\r\nPING\r\n")
+                        .readThrough("+PONG\r\n"))
+                .startsWith("-OOM")
+                .contains(BEHIND);
+        assertThat(ask(client, "RPUSH q 1")).as("the next pipeline").isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void aCommandThatHadBegunToArriveFailsHoweverLateItEnds() {
+        refuseJobs();
+
+        assertThat(client.send("HSET job f v\r\nRPUSH q").readThrough("\r\n")).startsWith("-OOM");
+        assertThat(client.isSilentFor(1_100)).isTrue();
+        assertThat(ask(client, " 1")).endsWith(BEHIND);
+    }
+
+    @Test
+    void noWriteRunsBehindOneForWhichTheParserHadNoMemory() {
+        settings.budget().clients().add(settings.budget().clients().mostBytes() / 5 * 4);
+        client.send("*3\r\n$3\r\nSET\r\n$3\r\njob\r\n$2000000\r\n" + "x".repeat(2_000_000) + "\r\nRPUSH q 1\r\n");
+
+        assertThat(client.endSending().readAll()).startsWith("-BUSY").endsWith(BEHIND);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"MULTI\r\nINCR n\r\nEXEC\r\n", "KV.ONCE id INCR n\r\nSET n 7\r\n", "INCR n\r\nFLUSHDB\r\n"})
+    void clientKillAnswersWhenNothingIsInFlightAndTheRestNeverRuns(String commands) {
+        String kill = "CLIENT KILL ID " + ask(client, "CLIENT ID").substring(1);
+        fixture.run(fixture.requests::hold);
+        client.send(commands.repeat(5));
+        fixture.waitUntilHeld(1);
+
+        other.send(kill);
+        assertThat(client.readUntilGone()).isTrue();
+        try (var third = new RawSocket(port)) {
+            assertThat(third.send(kill).isSilentFor(50))
+                    .as("a second kill waits too")
+                    .isTrue();
+            assertThat(other.isSilentFor(1)).isTrue();
+            fixture.run(fixture.requests::release);
+            assertThat(other.read(4) + third.read(4)).isEqualTo(":1\r\n:0\r\n");
+        }
+        assertThat(ask(other, "INCR n")).isEqualTo(":2\r\n");
+    }
+
+    @Test
+    void clientKillReportsAWriteWhoseOutcomeIsUnknown() {
+        String kill = "CLIENT KILL ID " + ask(client, "CLIENT ID").substring(1);
+        fixture.run(() -> fixture.requests.failWhen(_ -> Failed.unknown(ErrorCode.TIMEOUT, "late")));
+        fixture.run(fixture.requests::hold);
+        client.send("INCR n\r\n");
+        fixture.waitUntilHeld(1);
+
+        other.send(kill);
+        assertThat(client.readUntilGone()).isTrue();
+        fixture.run(fixture.requests::release);
+
+        assertThat(other.readThrough("\r\n")).startsWith("-TIMEOUT").contains("unknown");
+    }
+
+    @Test
+    void theWaitingCommandsOfADeletedUserNeverRun() {
+        fixture.node.users(FakeUsers.of(FakeUsers.user("shop", "default")));
+        ask(client, "AUTH " + FakeUsers.password("shop"));
+        fixture.run(fixture.requests::hold);
+        client.send("MULTI\r\nINCR n\r\nEXEC\r\n".repeat(5));
+        fixture.waitUntilHeld(1);
+
+        fixture.node.users(Users.NONE);
+        fixture.run(fixture.requests::release);
+
+        assertThat(ask(other, "INCR n")).isEqualTo(":2\r\n");
+    }
+
+    @Test
+    void aClientThatIsStillSendingWhenItsConnectionEndsGetsItsReplies() {
+        ask(other, "RPUSH q " + JOB);
+
+        client.send("LPOP q\r\n*x\r\n" + "PING\r\n".repeat(4_000_000));
+
+        assertThat(client.readAll()).startsWith(BULK + "-ERR Protocol error");
+    }
+
+    @Test
+    void transactionsThatPublishRunInOrderAlthoughTheirKeysDiffer() {
+        fixture.node.defaultBucket(BucketSettings.led("default"));
+        fixture.node.raiseFeatureLevel();
+        fixture.run(fixture.requests::hold);
+
+        client.send("MULTI\r\nINCR a\r\nPUBLISH c 1\r\nEXEC\r\nMULTI\r\nINCR b\r\nPUBLISH c 2\r\nEXEC\r\n");
+
+        fixture.waitUntilHeld(1);
+        assertThat(fixture.on(() -> Future.succeededFuture(fixture.requests.held())))
+                .isEqualTo(1);
+    }
+
+    private void refuseJobs() {
+        fixture.run(() -> fixture.requests.failWhen(request -> request.key().bytes()[0] == 'j' ? FULL : null));
+    }
+
+    private static String ask(RawSocket socket, String command) {
+        return socket.send(command + "\r\n").readThrough("\r\n");
+    }
+}
