@@ -47,9 +47,17 @@ final class Sizes {
                 .toList();
     }
 
+    /** The files with more than 400 lines of code. This is advice too: a file may be as long as its one job. */
+    static List<Finding> longFiles(Tree tree) {
+        return tree.java()
+                .filter(file -> linesOfCode(file) > FILE_LINES)
+                .map(file -> new Finding(
+                        file.path(), 1, "has " + linesOfCode(file) + " lines of code; split it if it has two jobs"))
+                .toList();
+    }
+
     private void measureFile(TreeFile file) {
         if (file.isJava() || file.isScript()) {
-            keep("file-lines", file.path(), linesOfCode(file), FILE_LINES);
             keep("long-lines", file.path(), longLinesOf(file), 0);
         }
     }

@@ -2,6 +2,7 @@ package dev.kvorum.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -39,8 +40,6 @@ class RatchetTest {
     void eachMarkIsMeasured() {
         String statements = "f();\n".repeat(48) + "g();\n";
         assertThat(sizesOf("class Ring { void plan() {\n" + statements + "} }")).containsEntry(LONG_METHOD, 51);
-        assertThat(sizesOf("class Ring {\n" + "int a;\n".repeat(399) + "}"))
-                .containsEntry("file-lines a/src/main/java/Ring.java", 401);
         assertThat(sizesOf("// " + "x".repeat(118))).containsEntry("long-lines a/src/main/java/Ring.java", 1);
         assertThat(sizesOf("class Ring { Ring(int a, int b, int c, int d, int e, int f) {} }"))
                 .containsEntry("constructor-parameters a/src/main/java/Ring.java#Ring", 6);
@@ -75,6 +74,14 @@ class RatchetTest {
     void whatIsBelowItsMarkIsNotKept() {
         assertThat(sizesOf("class Ring { Ring(int a, int b, int c, int d, int e) { f(); } void g(boolean h) {} }"))
                 .containsOnlyKeys("dead-types a/src/main/java/Ring.java");
+    }
+
+    @Test
+    void aLongFileGetsAdviceAndFailsNothing() {
+        String text = "class Ring {\n// A comment does not count.\n" + "int a;\n".repeat(399) + "}";
+        Tree tree = new Tree(List.of(TreeFile.of("a/src/main/java/Ring.java", text)));
+        assertThat(Sizes.longFiles(tree)).singleElement().asString().contains("has 401 lines");
+        assertThat(sizesOf(text)).isEmpty();
     }
 
     @Test

@@ -55,6 +55,7 @@ class TidyTest {
     @Test
     void whatIsAboveTheMarksOnlyShrinks() {
         Sizes.crowdedPackages(TREE).forEach(crowded -> System.out.println("advice: " + crowded));
+        Sizes.longFiles(TREE).forEach(file -> System.out.println("advice: " + file));
         String committed = TREE.file(Ratchet.PATH).map(TreeFile::text).orElse("");
         keeps(tree -> Ratchet.parse(committed).check(Sizes.aboveTheMarks(tree)));
     }
