@@ -50,7 +50,16 @@ final class Caller implements AutoCloseable {
                 return List.of(broken.toString());
             }
         }
-        return errors().filter(REFUSAL.asPredicate().negate()).toList();
+        return errors().filter(error -> !isRefusal(error)).toList();
+    }
+
+    static boolean isRefusal(String error) {
+        return REFUSAL.matcher(error).find() && !error.contains("has run, but this node has no memory for its reply");
+    }
+
+    /** The ids of the {@link Jobs} that it has popped. */
+    List<String> popped() {
+        return sent.template.pops() ? client.jobs : List.of();
     }
 
     boolean isRefused() {

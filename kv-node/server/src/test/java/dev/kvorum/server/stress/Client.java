@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One RESP or HTTP connection. Of its answers it keeps only the errors, because they may have gigabytes in sum. */
+/** One RESP or HTTP connection. Of its answers it keeps only the errors and the ids of {@link Jobs}, because they may have gigabytes in sum. */
 final class Client implements AutoCloseable {
 
     static final int RESP = 6379;
@@ -27,6 +27,7 @@ final class Client implements AutoCloseable {
     private static final int PATIENCE_MS = 30_000;
 
     final List<String> errors = new ArrayList<>();
+    final List<String> jobs = new ArrayList<>();
     private final Socket socket = new Socket();
     private final InputStream in;
     private final OutputStream out;
@@ -76,7 +77,7 @@ final class Client implements AutoCloseable {
         String line = line();
         switch (line.charAt(0)) {
             case '-' -> errors.add(line);
-            case '$' -> in.skipNBytes(line.equals("$-1") ? 0 : Long.parseLong(line.substring(1)) + 2);
+            case '$' -> bulk(line.equals("$-1") ? 0 : Integer.parseInt(line.substring(1)) + 2);
             case '*' -> {
                 for (int left = Integer.parseInt(line.substring(1)); left > 0; left--) {
                     reply();
@@ -85,6 +86,14 @@ final class Client implements AutoCloseable {
             default -> {}
         }
         return line;
+    }
+
+    private void bulk(int sizeBytes) throws IOException {
+        String start = new String(in.readNBytes(Math.min(sizeBytes, Jobs.SMALL_BYTES)), StandardCharsets.ISO_8859_1);
+        in.skipNBytes(sizeBytes - start.length());
+        if (start.startsWith(Jobs.MARK)) {
+            jobs.add(start.strip());
+        }
     }
 
     void request(String method, String path, List<String> body) throws IOException {

@@ -12,6 +12,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,16 +28,30 @@ final class SmallNode implements AutoCloseable {
     private static final Pattern ERROR = Pattern.compile("ERROR|OutOf\\w*Memory");
     private static final Pattern STALL = Pattern.compile("stalled for .* with (\\d+) ms of its own CPU time");
 
+    /** The CPU time of the threads for which a PING must wait. Other threads run beside it. */
+    record CpuTime(long loopsMs, long collectorMs) {
+        static final CpuTime NONE = new CpuTime(0, 0);
+
+        CpuTime max(CpuTime other) {
+            return new CpuTime(Math.max(loopsMs, other.loopsMs), Math.max(collectorMs, other.collectorMs));
+        }
+
+        @Override
+        public String toString() {
+            return "%3d ms of the loops and %3d ms of the collector".formatted(loopsMs, collectorMs);
+        }
+    }
+
     final String host;
     private final String name;
     private final Path log;
     private final Process process;
-    private List<Path> loopThreads = List.of();
+    private final Map<String, List<Path>> threads = new HashMap<>();
     private int knownErrors;
 
-    SmallNode(Path directory, int number) throws IOException {
+    SmallNode(Path directory, String cluster, int number) throws IOException {
         host = "127.68.0." + (number + 1);
-        name = "stress-" + number;
+        name = cluster + "-" + number;
         log = Path.of("target", name + ".log");
 
         process = Shell.java(
@@ -100,43 +115,44 @@ final class SmallNode implements AutoCloseable {
                 .toList();
     }
 
-    /**
-     * The CPU time that the event loops spend while a PING waits. A delay of this thread can
-     * only make it less.
-     */
-    long pingCpuMs(Client bystander) throws IOException {
-        List<Path> threads = loopThreads();
+    /** The CPU time that passes while a PING waits. A delay of this thread can only make it less. */
+    CpuTime ping(Client bystander) throws IOException {
         bystander.send(List.of(List.of("PING")));
-        long beforeMs = cpuMs(threads);
-        long waitedMs = 0;
+        CpuTime before = cpuTime();
+        CpuTime waited = CpuTime.NONE;
         for (int looks = 0; looks < 1_000; looks++) {
             LockSupport.parkNanos(20_000_000);
-            long nowMs = cpuMs(threads);
+            CpuTime now = cpuTime();
             if (bystander.hasReply()) {
                 break;
             }
-            waitedMs = nowMs - beforeMs;
+            waited = new CpuTime(now.loopsMs - before.loopsMs, now.collectorMs - before.collectorMs);
         }
         assertThat(bystander.reply()).isEqualTo("+PONG");
-        return waitedMs;
+        return waited;
     }
 
-    /** Other threads run beside a PING. One full collection takes half of the limit here, whatever the loops do. */
-    private List<Path> loopThreads() throws IOException {
-        if (loopThreads.isEmpty()) {
-            try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
-                loopThreads = threads.map(thread -> thread.resolve("stat"))
-                        .filter(SmallNode::isLoop)
+    private CpuTime cpuTime() throws IOException {
+        return new CpuTime(cpuMs(threads("vert.x-eventloo")), cpuMs(threads("VM Thread")));
+    }
+
+    private List<Path> threads(String prefix) throws IOException {
+        List<Path> named = threads.get(prefix);
+        if (named == null) {
+            try (Stream<Path> all = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
+                named = all.map(thread -> thread.resolve("stat"))
+                        .filter(stat -> isNamed(stat, prefix))
                         .toList();
             }
-            assertThat(loopThreads).isNotEmpty();
+            assertThat(named).as("threads named %s", prefix).isNotEmpty();
+            threads.put(prefix, named);
         }
-        return loopThreads;
+        return named;
     }
 
-    private static boolean isLoop(Path stat) {
+    private static boolean isNamed(Path stat, String prefix) {
         try {
-            return Files.readString(stat).contains("(vert.x-eventloo");
+            return Files.readString(stat).contains("(" + prefix);
         } catch (IOException ended) {
             return false;
         }

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -53,11 +54,26 @@ class StressIT {
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS) // the limit depends on the options
-    void noRequestCrashesStallsOrFillsANode(@TempDir Path directory) throws Exception {
+    void noRequestCrashesStallsOrFillsANode(@TempDir Path directory) {
         System.out.println("stress: -Dkvorum.stress.seed=" + SEED);
+        assertNoFault(MINUTES + MAX_PASS_MINUTES, () -> run(directory));
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void workersThatReadLateLoseNoElement(@TempDir Path directory) {
+        assertNoFault(MAX_PASS_MINUTES, () -> {
+            start(directory, "stress-late", Math.max(2, NODES));
+            new LateWorkers(nodes).run().forEach(this::report);
+            awaitFreeMemory();
+            checkAlive();
+        });
+    }
+
+    private void assertNoFault(int minutes, Executable load) {
         try {
             // A write to a socket has no timeout and ignores interrupts. It fails when the nodes are killed.
-            Assertions.assertTimeoutPreemptively(Duration.ofMinutes(MINUTES + MAX_PASS_MINUTES), () -> run(directory));
+            Assertions.assertTimeoutPreemptively(Duration.ofMinutes(minutes), load);
         } catch (Exception | AssertionError fatal) {
             throw new AssertionError("seed " + SEED + " ended early, after these faults: " + faults, fatal);
         } finally {
@@ -67,7 +83,7 @@ class StressIT {
     }
 
     private void run(Path directory) throws Exception {
-        start(directory);
+        start(directory, "stress", NODES);
         List<Template> templates = Template.covering(names()).stream()
                 .filter(template -> ONLY.isEmpty() || template.name().matches(ONLY))
                 .sorted(Comparator.comparing(Template::clears))
@@ -92,9 +108,9 @@ class StressIT {
         return names;
     }
 
-    private void start(Path directory) throws Exception {
-        for (int number = 0; number < NODES; number++) {
-            nodes.add(new SmallNode(directory, number));
+    private void start(Path directory, String cluster, int count) throws Exception {
+        for (int number = 0; number < count; number++) {
+            nodes.add(new SmallNode(directory, cluster, number));
         }
         List<RingNode> ring = new ArrayList<>();
         for (SmallNode node : nodes) {
@@ -110,7 +126,7 @@ class StressIT {
                 Level.QUORUM,
                 Durability.FSYNC,
                 ring,
-                ring.stream().map(RingNode::id).limit(3).toList(),
+                ring.stream().map(RingNode::id).limit(Math.min(3, NODES)).toList(),
                 Stream.of(Bucket.values()).map(bucket -> bucket.settings).toList());
         for (SmallNode node : nodes) {
             node.admin("POST", "/admin/v1/cluster", new String(BootstrapJson.write(document), StandardCharsets.UTF_8));
@@ -160,11 +176,7 @@ class StressIT {
         try {
             fill();
             new Wave(nodes, random.split()).run(cases).forEach(this::report);
-            for (SmallNode node : nodes) {
-                await(() -> assertThat(node.metrics("memory_used_bytes|pubsub_topic_bytes"))
-                        .isNotEmpty()
-                        .allMatch(line -> line.matches(".* 0(\\.0)?")));
-            }
+            awaitFreeMemory();
         } catch (Exception | AssertionError failure) {
             report("the wave of " + Wave.title(cases) + " broke off: " + failure);
             if (MINUTES == 0 && ONLY.isEmpty()) {
@@ -173,6 +185,14 @@ class StressIT {
             }
         }
         checkAlive();
+    }
+
+    private void awaitFreeMemory() throws Exception {
+        for (SmallNode node : nodes) {
+            await(() -> assertThat(node.metrics("memory_used_bytes|pubsub_topic_bytes"))
+                    .isNotEmpty()
+                    .allMatch(line -> line.matches(".* 0(\\.0)?")));
+        }
     }
 
     private void report(String fault) {

@@ -78,6 +78,14 @@ record Template(String name, String text, String normalError) {
         return name.startsWith("FLUSH");
     }
 
+    boolean pops() {
+        return text.contains("$jobs");
+    }
+
+    Jobs jobs(Bucket bucket) {
+        return Jobs.of(bucket, group());
+    }
+
     boolean isNormal(String error) {
         return !normalError.isEmpty() && error.contains(normalError);
     }
@@ -114,6 +122,7 @@ record Template(String name, String text, String normalError) {
         return PLACEHOLDER.matcher(word).replaceAll(found -> switch (found.group()) {
             case "@" -> name;
             case "$key" -> key(random);
+            case "$jobs" -> jobs(bucket).key();
             case "$s" -> "s" + random.nextInt(STRINGS);
             case "$t" -> "t" + random.nextInt(STRINGS);
             case "$medium" -> BIG.substring(0, 10_000);
@@ -133,8 +142,12 @@ record Template(String name, String text, String normalError) {
         });
     }
 
+    private String group() {
+        return Objects.requireNonNull(Specs.named(name)).group().name().toLowerCase(Locale.ROOT);
+    }
+
     private String key(SplittableRandom random) {
-        String group = Objects.requireNonNull(Specs.named(name)).group().name().toLowerCase(Locale.ROOT);
+        String group = group();
         return Bucket.COLLECTIONS.stream().anyMatch(each -> each.key().equals(group))
                 ? group
                 : "s" + random.nextInt(STRINGS);

@@ -1,6 +1,7 @@
 package dev.kvorum.server.stress;
 
 import dev.kvorum.server.stress.Caller.Case;
+import dev.kvorum.server.stress.SmallNode.CpuTime;
 import dev.kvorum.server.thread.Clock;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -21,6 +22,9 @@ final class Wave {
 
     private static final int CONNECTIONS = Integer.getInteger("kvorum.stress.connections", 200);
     private static final int MAX_PING_CPU_MS = 400;
+
+    /** One full collection of the small heap takes about 200 ms, whatever the loops do. */
+    private static final int MAX_PING_COLLECTOR_MS = 1_000;
 
     /** Among so many cases, some are cheap. */
     private static final int MIN_MIXED_CASES = 20;
@@ -43,6 +47,14 @@ final class Wave {
 
     /** Returns what went wrong. */
     Set<String> run(List<Case> cases) throws Exception {
+        List<Jobs> queues = cases.stream()
+                .filter(each -> each.template().pops())
+                .map(each -> each.template().jobs(each.bucket()))
+                .distinct()
+                .toList();
+        for (Jobs jobs : queues) {
+            jobs.fill(nodes.getFirst().host);
+        }
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             boolean hasListeners = random.nextInt(4) == 0
@@ -61,6 +73,11 @@ final class Wave {
                     Stream.concat(callers.stream(), others.stream()).toList()) {
                 each.close();
             }
+        }
+        List<String> popped =
+                callers.stream().flatMap(caller -> caller.popped().stream()).toList();
+        for (Jobs jobs : queues) {
+            jobs.audit(nodes.getFirst().host, popped).ifPresent(faults::add);
         }
         return faults;
     }
@@ -83,11 +100,11 @@ final class Wave {
     }
 
     private void call(ExecutorService threads, String title) throws Exception {
-        List<Future<Long>> pings = new ArrayList<>();
+        List<Future<CpuTime>> pings = new ArrayList<>();
         for (SmallNode node : nodes) {
             Client bystander = Client.of(node.host, Bucket.QUORUM);
             others.add(bystander);
-            pings.add(threads.submit(() -> worstPingMs(node, bystander)));
+            pings.add(threads.submit(() -> worstPing(node, bystander)));
         }
         long startMs = Clock.nowMs();
         var start = new CountDownLatch(callers.size());
@@ -104,12 +121,12 @@ final class Wave {
             }
         }
         isOver = true;
-        long worstMs = 0;
-        for (Future<Long> ping : pings) {
-            worstMs = Math.max(worstMs, ping.get());
+        CpuTime worst = CpuTime.NONE;
+        for (Future<CpuTime> ping : pings) {
+            worst = worst.max(ping.get());
         }
-        if (worstMs >= MAX_PING_CPU_MS) {
-            faults.add(title + ": a PING waited for " + worstMs + " ms of CPU time");
+        if (worst.loopsMs() >= MAX_PING_CPU_MS || worst.collectorMs() >= MAX_PING_COLLECTOR_MS) {
+            faults.add(title + ": a PING waited for " + worst);
         }
         long refused = callers.stream().filter(Caller::isRefused).count();
         if (refused == callers.size()
@@ -117,8 +134,8 @@ final class Wave {
             faults.add(title + ": every connection was refused");
         }
         System.out.printf(
-                "stress: %tT, %5d ms, PING %3d ms of CPU, %3d refused, %d faults: %s%n",
-                Clock.wallMs(), Clock.nowMs() - startMs, worstMs, refused, faults.size(), title);
+                "stress: %tT, %5d ms, PING %s, %3d refused, %d faults: %s%n",
+                Clock.wallMs(), Clock.nowMs() - startMs, worst, refused, faults.size(), title);
         for (Caller caller : callers) {
             try {
                 caller.ping();
@@ -129,12 +146,12 @@ final class Wave {
         }
     }
 
-    private long worstPingMs(SmallNode node, Client bystander) throws IOException {
-        long worstMs = 0;
+    private CpuTime worstPing(SmallNode node, Client bystander) throws IOException {
+        CpuTime worst = CpuTime.NONE;
         while (!isOver) {
-            worstMs = Math.max(worstMs, node.pingCpuMs(bystander));
+            worst = worst.max(node.ping(bystander));
         }
-        return worstMs;
+        return worst;
     }
 
     private String anyHost() {
