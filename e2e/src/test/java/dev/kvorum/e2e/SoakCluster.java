@@ -32,8 +32,8 @@ final class SoakCluster implements AutoCloseable {
     static final List<String> ZONES = List.of("zone-a", "zone-b", "zone-c");
     static final Duration LIMIT = Duration.ofMinutes(8);
 
-    /** Longer than any pause, and than the minute for which a blocking pop may wait to learn its outcome. */
-    private static final Duration HUNG = Duration.ofSeconds(75);
+    /** Far longer than a node is paused. A request that waits so long has a hung connection. */
+    private static final Duration HUNG = Duration.ofSeconds(45);
 
     private final StandInGround ground;
     private final String name;

@@ -24,6 +24,7 @@ public final class RoamingClient implements AutoCloseable {
     public static final int PORT = 6380;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POP_TIMEOUT = Duration.ofSeconds(75);
     private static final Pattern REFUSED = Pattern.compile("-(CLUSTERDOWN|BUSY|LOADING) ");
     private static final Pattern UNKNOWN = Pattern.compile("-(TIMEOUT|NOQUORUM|ERR (overloaded|starting|fenced)) ");
 
@@ -108,8 +109,19 @@ public final class RoamingClient implements AutoCloseable {
 
     /** Returns the last reply, or throws for the first error. */
     public Said pipeline(List<List<String>> commands) {
+        return ask(commands, null);
+    }
+
+    /** Sends a blocking pop, which may wait for a minute to learn whether it has taken an element. */
+    public Said pop(String... words) {
+        return ask(List.of(List.of(words)), POP_TIMEOUT);
+    }
+
+    private Said ask(List<List<String>> commands, @Nullable Duration timeout) {
         try {
-            List<Said> replies = connection().askParsed(commands);
+            List<Said> replies = timeout == null
+                    ? connection().askParsed(commands)
+                    : connection().askParsed(commands, timeout);
             replies.forEach(reply -> requireSuccess(reply.head()));
             return replies.getLast();
         } catch (IOException lost) {

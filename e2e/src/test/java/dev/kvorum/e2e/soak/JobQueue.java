@@ -131,7 +131,7 @@ abstract class JobQueue {
 
         @Override
         Optional<Job> take(RoamingClient client, String consumer) {
-            return job(client.call("BLMOVE", "jobs", "jobs:" + consumer, "RIGHT", "LEFT", "1"));
+            return job(client.pop("BLMOVE", "jobs", "jobs:" + consumer, "RIGHT", "LEFT", "1"));
         }
 
         @Override
@@ -164,7 +164,7 @@ abstract class JobQueue {
 
         @Override
         Optional<Job> take(RoamingClient client, String consumer) {
-            return job(client.call(
+            return job(client.pop(
                     "XREADGROUP", "GROUP", "all", consumer, "COUNT", "1", "BLOCK", "1000", "STREAMS", KEY, ">"));
         }
 

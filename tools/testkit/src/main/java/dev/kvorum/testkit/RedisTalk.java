@@ -148,6 +148,16 @@ public final class RedisTalk implements AutoCloseable {
         return said(commands.size());
     }
 
+    /** Asks with another timeout for each read. Needs a connection that was made from a {@link Socket}. */
+    public List<Said> askParsed(List<List<String>> commands, Duration timeout) throws IOException {
+        Socket socket = (Socket) connection;
+        int usualMs = socket.getSoTimeout();
+        socket.setSoTimeout((int) timeout.toMillis());
+        List<Said> replies = askParsed(commands);
+        socket.setSoTimeout(usualMs);
+        return replies;
+    }
+
     public void send(List<List<String>> commands) throws IOException {
         for (List<String> command : commands) {
             write(words(command.toArray(String[]::new)));
