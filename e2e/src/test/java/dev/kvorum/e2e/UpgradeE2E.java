@@ -218,7 +218,7 @@ class UpgradeE2E {
 
     private void roll(Release release) {
         List<Node> before = ground.nodes(CLUSTER);
-        // The operator of the last release does not know spec.pod.env.
+        // The operator of 0.2.0 does not know spec.pod.env.
         String pod = IS_LARGE ? "{}" : ShortLivedNodes.POD;
         ground.patchSpec(CLUSTER, "{'image':'" + release.nodeImage() + "','pod':" + pod + "}");
         awaitReady(release);

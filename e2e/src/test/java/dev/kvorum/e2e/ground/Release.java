@@ -23,9 +23,12 @@ public record Release(Path home, String version) {
         return new Release(home, said.strip().substring("kvorum ".length()));
     }
 
-    /** The last release of {@code releases.txt}, with its images built by the script {@code e2e/last-release}. */
+    /**
+     * The last release of {@code releases.txt}, with its images built by the script {@code e2e/last-release}. The
+     * property {@code kvorum.e2e.release} puts an earlier version in its place.
+     */
     public static Release last(Path home) {
-        return of(home, "");
+        return of(home, System.getProperty("kvorum.e2e.release", ""));
     }
 
     /** The same for the last release with this version. */
