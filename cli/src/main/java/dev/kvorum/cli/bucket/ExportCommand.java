@@ -32,6 +32,11 @@ public final class ExportCommand extends TransferCommand {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Only keys with this prefix.")
     String prefix = "";
 
+    @Option(
+            names = "--single-database",
+            description = "Write only database 0, without the column database. Fails if another database has keys.")
+    boolean isSingleDatabase;
+
     @Override
     void transfer(Tally tally) throws IOException {
         Path file = Path.of(to).toAbsolutePath();
@@ -58,7 +63,12 @@ public final class ExportCommand extends TransferCommand {
         PairFormat byName = to.toLowerCase(Locale.ROOT).endsWith(".csv") ? PairFormat.CSV : PairFormat.JSONL;
         try (out;
                 Bucket source = target()) {
-            new Export(out, format == null ? byName : format, tally).from(source, prefix);
+            var export = new Export(out, format == null ? byName : format, tally);
+            if (isSingleDatabase) {
+                export.fromFirstDatabase(source, prefix);
+            } else {
+                export.from(source, prefix);
+            }
         }
     }
 

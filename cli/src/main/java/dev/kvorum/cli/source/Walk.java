@@ -23,10 +23,23 @@ public final class Walk implements Found {
 
     /** Reads the keys with this prefix. Tells {@code reached} the next cursor after each page but the last. */
     public void from(String cursor, String prefix, Consumer<String> reached) {
-        String pattern = prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + "*";
+        String pattern = pattern(prefix);
         for (String next = page(cursor, pattern); !next.equals(Database.START); next = page(next, pattern)) {
             reached.accept(next);
         }
+    }
+
+    /** Whether a key has this prefix. Reads no value. */
+    public boolean findsAny(String prefix) {
+        Database.Page page = database.page(Database.START, "MATCH", pattern(prefix));
+        while (page.keys().isEmpty() && !page.next().equals(Database.START)) {
+            page = database.page(page.next(), "MATCH", pattern(prefix));
+        }
+        return !page.keys().isEmpty();
+    }
+
+    private static String pattern(String prefix) {
+        return prefix.replaceAll("[\\\\*?\\[\\]]", "\\\\$0") + "*";
     }
 
     private String page(String cursor, String pattern) {

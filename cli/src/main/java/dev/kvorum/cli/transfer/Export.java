@@ -6,6 +6,7 @@ import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.format.FormatException;
 import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.cli.format.Texts;
+import dev.kvorum.cli.resp.TransferException;
 import dev.kvorum.cli.source.Database;
 import dev.kvorum.cli.source.Walk;
 import dev.kvorum.cli.value.Kind;
@@ -33,6 +34,21 @@ public final class Export implements PairSink {
     /** Writes a whole file, with the keys that have this prefix in all the bucket's databases. */
     public void from(Bucket bucket, String prefix) {
         databases = bucket.databases();
+        writeFile(bucket, prefix);
+    }
+
+    /** Writes the file of a bucket with one database, which the import of release 0.2.0 can read. */
+    public void fromFirstDatabase(Bucket bucket, String prefix) {
+        for (int number = 1; number < bucket.databases(); number++) {
+            if (new Walk(bucket.database(number), this).findsAny(prefix)) {
+                throw new TransferException("database " + number
+                        + " has keys; omit --single-database, or leave them out with --bucket " + bucket.name() + ":0");
+            }
+        }
+        writeFile(bucket, prefix);
+    }
+
+    private void writeFile(Bucket bucket, String prefix) {
         write(format.head(databases));
         for (int number = 0; number < databases; number++) {
             Database database = new Database(bucket.session(number), number, Database.Dialect.BUCKET_WITH_VERSIONS);
@@ -47,7 +63,7 @@ public final class Export implements PairSink {
         Database.Libraries libraries = bucket.database(0).libraries();
         Consumer<String> report = bucket.isAskedForFunctions() ? this::problem : this::note;
         libraries.refusal().ifPresent(error -> report.accept("any functions of the bucket are left out: " + error));
-        if (bucket.copiesFunctions()) {
+        if (bucket.isAskedForFunctions() || databases > 1) {
             libraries.all().forEach(library -> pair(0, library));
         } else if (!libraries.all().isEmpty()) {
             note("the bucket has functions, which are left out; add --functions to export them");

@@ -277,6 +277,23 @@ class MigrationIT {
     }
 
     @Test
+    void anExportOfASingleDatabaseHasNoColumnForItAndLeavesNoKeyOut() {
+        bucket.ask("FUNCTION", "LOAD", LIBRARY);
+        send(bucket, "SET k1 first; SET other 1; MOVE other 3");
+        Run single = run("export", "-b", "redis", "--format", "csv", "--single-database", "--prefix", "k");
+        assertThat(single.code()).isZero();
+        assertThat(single.out()).hasLineCount(2).doesNotContain("database");
+
+        Run refused = run("export", "-b", "redis", "--single-database");
+        assertThat(refused.code()).isNotZero();
+        assertThat(refused.err()).contains("database 3 has keys", "--bucket redis:0");
+
+        send(bucket, "FLUSHALL");
+        assertThat(run("export", "-b", "redis", "--single-database").out()).isEmpty();
+        assertThat(run("export", "-b", "redis", "--format", "csv").out()).contains("database", "library");
+    }
+
+    @Test
     void aServerThatHidesItsWritesIsNamedAtTheStart() {
         String node = "redis://" + Servers.HOST + ":6379";
         Run run = run(
