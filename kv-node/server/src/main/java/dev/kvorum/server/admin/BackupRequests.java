@@ -91,7 +91,7 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
         if (unstored.isPresent()) {
             Answers.json(request, shown(unstored.get()));
         } else {
-            var lineage = new Lineage(state().charter().clusterId(), store.origin());
+            Lineage lineage = store.lineage(state().charter().clusterId());
             RingRequests.answer(
                     request,
                     shelf().map(shelf -> JobJson.of(lineage.find(shelf.usable(), id)))

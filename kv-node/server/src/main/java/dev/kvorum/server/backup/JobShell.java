@@ -12,7 +12,6 @@ import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
 import dev.kvorum.core.node.backup.JobRunner;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.door.AuthorityControl.Decision;
@@ -47,11 +46,13 @@ public final class JobShell implements BackupView {
     private final StoreThreads threads;
     private final Surveys surveys;
     private final HeldCuts held;
+    private final Lineage.Scope scope;
     private @Nullable JobRunner machine;
     private Jobs seen = Jobs.NONE;
     private boolean isPolling;
 
-    public JobShell(Context context, Keyring keyring, OwnCluster cluster, StoreWork work) {
+    public JobShell(Context context, Keyring keyring, OwnCluster cluster, StoreWork work, Lineage.Scope scope) {
+        this.scope = scope;
         this.context = context;
         this.node = work.node();
         this.cluster = cluster;
@@ -75,15 +76,14 @@ public final class JobShell implements BackupView {
     }
 
     @Override
-    public Bootstrap.@Nullable Origin origin() {
-        return cluster.origin();
+    public Lineage lineage(String clusterId) {
+        return new Lineage(clusterId, cluster.origin(), scope);
     }
 
     @Override
     public Survey survey() {
         var state = cluster.authority().state();
-        return surveys.latest(
-                new Lineage(state.charter().clusterId(), origin()), state.jobs().ended());
+        return surveys.latest(lineage(state.charter().clusterId()), state.jobs().ended());
     }
 
     private void observe() {
@@ -98,7 +98,7 @@ public final class JobShell implements BackupView {
                 .filter(Job::hasEnded)
                 .forEach(JobShell::log);
         threads.follow(seen.current().map(Job::id).orElse(""));
-        JobInput.Policy policy = threads.policy(origin());
+        JobInput.Policy policy = threads.policy(cluster.origin(), scope);
         step(new JobInput.Observed(
                 view.state(), view.role() == Role.LEADER, alive(), node::home, node.clusterMs(), policy));
         if (seen.cut().number() > Math.max(1, before.cut().number())) {

@@ -4,6 +4,7 @@ import dev.kvorum.backup.Archive;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
 import dev.kvorum.core.ring.Bootstrap;
@@ -84,9 +85,9 @@ final class StoreThreads {
         }
     }
 
-    JobInput.Policy policy(Bootstrap.@Nullable Origin origin) {
-        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin))
-                .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", origin));
+    JobInput.Policy policy(Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {
+        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope))
+                .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", origin, scope));
     }
 
     /** Fails with a {@link BackupFailure}. */

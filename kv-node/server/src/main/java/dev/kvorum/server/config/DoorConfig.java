@@ -53,6 +53,10 @@ import org.jspecify.annotations.Nullable;
  *     gets each key once per node. With {@code node}, it gets each key once, but can miss keys while homes move, and a
  *     plain client sees only one node's keys. The single endpoint and buckets with {@code oneSlot} always list the
  *     cluster.
+ * @param infoScope whose counters, clients and memory {@code INFO} shows on the single endpoint: those of the
+ *     {@code cluster}, or of the {@code node}. Choose {@code node} if your monitoring scrapes that port of each pod and
+ *     adds the figures up. {@code LATENCY HISTOGRAM}, {@code MEMORY STATS} and {@code CONFIG RESETSTAT} follow it. The
+ *     numbers of keys always cover the cluster there.
  * @param allowedOrigins the web origins whose pages may send a {@code POST} that is not JSON, separated by commas, such
  *     as {@code https://shop.example}. This covers the admin port too. With {@code *}, any page can write to a node
  *     that its visitor's browser reaches. No CORS headers are sent, so the page cannot read the answer.
@@ -117,6 +121,7 @@ public record DoorConfig(
         String durability,
 
         @Setting(byDefault = "cluster") String scanScope,
+        @Setting(byDefault = "cluster") String infoScope,
 
         @Setting(otherwise = "none") @Nullable String allowedOrigins,
 
@@ -136,6 +141,9 @@ public record DoorConfig(
         }
         if (!scanScope.equals("cluster") && !scanScope.equals("node")) {
             throw new InvalidConfiguration("scanScope is \"" + scanScope + "\"; use cluster or node");
+        }
+        if (!infoScope.equals("cluster") && !infoScope.equals("node")) {
+            throw new InvalidConfiguration("infoScope is \"" + infoScope + "\"; use cluster or node");
         }
         if (!whileUsersUnknown.equals("refuse") && !whileUsersUnknown.equals("anonymous")) {
             throw new InvalidConfiguration(
@@ -171,6 +179,10 @@ public record DoorConfig(
 
     public boolean closesAtUnknownOutcome(BooleanSupplier byDefault) {
         return respUnknownOutcome == null ? byDefault.getAsBoolean() : respUnknownOutcome.equals("close");
+    }
+
+    public boolean countsOnlyNode() {
+        return infoScope.equals("node");
     }
 
     public boolean scansOnlyNode() {

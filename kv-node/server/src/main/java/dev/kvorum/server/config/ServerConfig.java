@@ -23,6 +23,7 @@ public record ServerConfig(
         ProbeConfig probe,
         StoreConfig store,
         RepairConfig repair,
+        BackupConfig backup,
         StandaloneConfig alone) {
 
     public ServerConfig {
@@ -39,6 +40,7 @@ public record ServerConfig(
             ProbeConfig.class,
             StoreConfig.class,
             RepairConfig.class,
+            BackupConfig.class,
             StandaloneConfig.class);
 
     /**
@@ -72,6 +74,7 @@ public record ServerConfig(
                 given.build(ProbeConfig.class),
                 store,
                 given.build(RepairConfig.class),
+                given.build(BackupConfig.class),
                 given.build(StandaloneConfig.class));
     }
 

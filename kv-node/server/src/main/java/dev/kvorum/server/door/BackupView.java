@@ -1,19 +1,18 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Survey;
-import dev.kvorum.core.ring.Bootstrap;
 import io.vertx.core.Future;
-import org.jspecify.annotations.Nullable;
 
 /** What the admin API reads of the backup store. For the control loop. */
 public interface BackupView {
     /** Lists the store. Fails with a {@code BackupFailure}. */
     Future<Catalogue> list();
 
-    /** The backup from which the cluster was bootstrapped; null if it began empty. */
-    default Bootstrap.@Nullable Origin origin() {
-        return null;
+    /** How the cluster with this id chooses among the backups. */
+    default Lineage lineage(String clusterId) {
+        return new Lineage(clusterId, null);
     }
 
     /** Answers at once, and looks at the store in the background if the answer is old. */

@@ -144,7 +144,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
         this.ownCluster = new OwnCluster(config, contexts.control(), control, this, processEnd);
         var work = new StoreWork(this, this::store, new Cuts(loops, lanes), new JobPace(background));
-        this.jobs = new JobShell(contexts.control(), config.doors().keyring(), ownCluster, work);
+        this.jobs = new JobShell(
+                contexts.control(),
+                config.doors().keyring(),
+                ownCluster,
+                work,
+                config.backup().scope());
         this.selfWatch = new SelfWatch(vertx, contexts, () -> storage);
     }
 

@@ -5,6 +5,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -63,7 +64,8 @@ public final class Backups {
                 dice.of(3_000, 8_000),
                 JobConfig.STANDARD.closedMs(),
                 2_000);
-        policy = new JobInput.Policy(dice.of(1_000, 4_000, 1 << 30), dice.of(0, 2_000, 1 << 30), "", null);
+        policy = new JobInput.Policy(
+                dice.of(1_000, 4_000, 1 << 30), dice.of(0, 2_000, 1 << 30), "", null, Lineage.Scope.CLUSTER);
         failurePerMille = dice.of(0, 0, 10, 50);
         slowPerMille = dice.of(0, 0, 5, 30);
     }

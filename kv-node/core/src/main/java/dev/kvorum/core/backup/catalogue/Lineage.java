@@ -13,7 +13,19 @@ import org.jspecify.annotations.Nullable;
  *
  * @param origin null if the cluster began empty
  */
-public record Lineage(String clusterId, Bootstrap.@Nullable Origin origin) {
+public record Lineage(String clusterId, Bootstrap.@Nullable Origin origin, Scope scope) {
+
+    /** Among which backups {@link #latest} chooses. */
+    public enum Scope {
+        CLUSTER,
+        /** All in the store, provided that their clusters descend from one another. */
+        PREFIX
+    }
+
+    public Lineage(String clusterId, Bootstrap.@Nullable Origin origin) {
+        this(clusterId, origin, Scope.CLUSTER);
+    }
+
     /** The clusters from whose backups this one descends, oldest first. */
     public List<String> ancestors() {
         return origin == null ? List.of() : origin.lineage();
@@ -38,8 +50,20 @@ public record Lineage(String clusterId, Bootstrap.@Nullable Origin origin) {
         return (own.isEmpty() ? all : own).find(id);
     }
 
-    /** The cluster's newest completed backup, or else that of its nearest ancestor. Throws {@link BackupFailure}. */
+    /**
+     * The cluster's newest completed backup, or else that of its nearest ancestor, unless the scope is wider. Throws
+     * {@link BackupFailure}.
+     */
     public Summary latest(Catalogue all, OptionalLong beforeMs) {
+        List<Summary> newest = all.newestOfEach(beforeMs);
+        if (scope == Scope.PREFIX
+                && newest.stream().allMatch(one -> newest.stream().allMatch(other -> areRelated(one, other)))) {
+            return all.requireLatest(
+                    newest.stream()
+                            .max(Comparator.comparingLong(each -> each.heading().beganMs())),
+                    beforeMs,
+                    "");
+        }
         Catalogue line = all.only(this::includes);
         Optional<Summary> found =
                 line.newestOfEach(beforeMs).stream().min(Comparator.comparingInt(this::generationsBack));
@@ -52,6 +76,12 @@ public record Lineage(String clusterId, Bootstrap.@Nullable Origin origin) {
                 others.isEmpty()
                         ? ""
                         : " of this cluster; to use that of another, name its id: " + String.join(", ", others));
+    }
+
+    private static boolean areRelated(Summary one, Summary other) {
+        return one.equals(other)
+                || one.heading().ancestors().contains(other.ref().clusterId())
+                || other.heading().ancestors().contains(one.ref().clusterId());
     }
 
     private int generationsBack(Summary backup) {

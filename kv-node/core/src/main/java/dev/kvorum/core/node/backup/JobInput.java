@@ -3,6 +3,7 @@ package dev.kvorum.core.node.backup;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.cut.CutOrder;
@@ -38,7 +39,8 @@ public sealed interface JobInput {
      * @param keyId of the key that encrypts; empty if none does
      * @param origin the backup from which the cluster was bootstrapped, if any
      */
-    record Policy(long fullEveryMs, long keepMs, String keyId, Bootstrap.@Nullable Origin origin) {}
+    record Policy(
+            long fullEveryMs, long keepMs, String keyId, Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {}
 
     /** The task of a range still runs, and has handled so many bytes. */
     record Advanced(long task, long bytes) implements JobInput {}

@@ -57,7 +57,9 @@ final class Lead {
 
     private Lineage lineage() {
         return new Lineage(
-                desk.state().charter().clusterId(), desk.seen().policy().origin());
+                desk.state().charter().clusterId(),
+                desk.seen().policy().origin(),
+                desk.seen().policy().scope());
     }
 
     void advance() {

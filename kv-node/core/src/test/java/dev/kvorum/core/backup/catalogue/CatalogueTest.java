@@ -119,6 +119,22 @@ class CatalogueTest {
     }
 
     @Test
+    void withTheScopeOfThePrefixAnotherClustersBackupsCountUnlessThatIsAmbiguous() {
+        var staging = new Lineage("staging", null, Lineage.Scope.PREFIX);
+        Summary older = add("a", 1, 0);
+        Summary newer = add("b", 3, 0, "a");
+        assertThat(staging.find(catalogue(), "latest")).isEqualTo(newer);
+        assertThat(staging.latest(catalogue(), OptionalLong.of(2_000))).isEqualTo(older);
+
+        unreadable.add(new Catalogue.Unreadable(ref("b", 4), BackupFailure.Code.FILE_DAMAGED, "flipped"));
+        assertThatThrownBy(() -> staging.find(catalogue(), "latest")).hasMessageContaining("flipped");
+        add("stranger", 6, 0);
+        assertThatThrownBy(() -> staging.find(catalogue(), "latest")).hasMessageContaining("name its id");
+        Summary own = add("staging", 5, 0);
+        assertThat(staging.find(catalogue(), "latest")).isEqualTo(own);
+    }
+
+    @Test
     void aNewClusterNeverTakesACopyForItsPredecessor() {
         add("prod-1", 1, 0);
         add("staging-1", 2, 0, "prod-1");

@@ -11,6 +11,7 @@ import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.Job.Phase;
@@ -274,6 +275,24 @@ class JobRunnerTest {
 
             assertThat(rehearsal.subject().ref().id()).isEqualTo(own);
         }
+    }
+
+    @Test
+    void withTheScopeOfThePrefixLatestMayBeAStrangersBackup() {
+        Manifest like = Objects.requireNonNull(
+                nodes.manifests.remove(nodes.run(backup("a")).id()));
+        var ref = new BackupRef("production", BackupRef.idAt(nodes.nowMs, 0));
+        var heading = new Heading(ref, "", 1, nodes.nowMs, null, List.of(), 11, false);
+        nodes.manifests.put(ref.id(), new Manifest(heading, like.buckets(), like.ranges()));
+        assertThat(nodes.run(JobOrder.of(Kind.REHEARSAL, "own", "latest")).phase())
+                .isEqualTo(Phase.FAILED);
+
+        nodes.scope = Lineage.Scope.PREFIX;
+
+        assertThat(nodes.run(JobOrder.of(Kind.REHEARSAL, "any", "latest"))
+                        .subject()
+                        .ref())
+                .isEqualTo(ref);
     }
 
     private String stuckAtShardZero() {

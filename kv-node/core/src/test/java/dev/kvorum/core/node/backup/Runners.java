@@ -12,6 +12,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Contents;
+import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.Job;
@@ -55,6 +56,7 @@ final class Runners {
     final Set<Integer> undrained = new TreeSet<>();
 
     Fault fault = Fault.NONE;
+    Lineage.Scope scope = Lineage.Scope.CLUSTER;
     int faults;
     long keepMs = Long.MAX_VALUE;
     long nowMs = 1_000_000;
@@ -134,7 +136,7 @@ final class Runners {
 
     /** Each second has one tick. The first node that is alive leads. */
     void pass(int seconds) {
-        var policy = new JobInput.Policy(3_600_000, keepMs, "", null);
+        var policy = new JobInput.Policy(3_600_000, keepMs, "", null, scope);
         for (int second = 0; second < seconds; second++) {
             nowMs += 1_000;
             for (NodeId node : alive) {

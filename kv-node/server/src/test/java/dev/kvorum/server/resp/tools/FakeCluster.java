@@ -33,12 +33,16 @@ class FakeCluster {
     }
 
     final Node start(int number) {
+        return start(number, Map.of());
+    }
+
+    final Node start(int number, Map<String, String> variables) {
         DoorFixture fixture = new DoorFixture();
         started.add(fixture);
         fixture.node.becomeNode(number);
         fixture.node.raiseFeatureLevel();
         fixture.peers.join(FakeNode.id(number), links);
-        RespDoor door = fixture.respDoor(DoorFixture.doors());
+        RespDoor door = fixture.respDoor(DoorFixture.config(variables).doors());
         return new Node(
                 fixture,
                 fixture.listen(door),

@@ -7,6 +7,7 @@ import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.testkit.Pause;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class StatisticsIT extends FakeCluster {
@@ -37,6 +38,19 @@ class StatisticsIT extends FakeCluster {
         List.of(2, 0, 1).forEach(node -> awaitSets(node, 5));
         nodes.set(0, start(0));
         awaitSets(0, 5);
+    }
+
+    @Test
+    void aSettingLimitsTheCountersOfTheSingleEndpointToItsNode() {
+        nodes.set(2, start(2, Map.of("KVORUM_INFO_SCOPE", "node")));
+        nodes.getFirst().fixture().node.keys().become(List.of("a", "b"));
+        List.of(0, 1, 2).forEach(node -> open(node, "SET k v"));
+        awaitSets(0, 3);
+
+        assertThat(ask(open(2), "INFO all")).contains("cmdstat_set:calls=1,", "kvorum_nodes_counted:1\r");
+        await(2, "INFO keyspace", "db0:keys=2,");
+        assertThat(ask(open(2, "CONFIG RESETSTAT"), "INFO commandstats")).doesNotContain("cmdstat_set");
+        awaitSets(1, 3);
     }
 
     @Test

@@ -55,6 +55,7 @@ public final class ReportCommands {
         boolean needsKeys =
                 sections.contains("keyspace") && !connection.session().isQueueing();
         Scope scope = statistics.scopeOf(connection);
+        Scope keyScope = Scope.of(connection);
         String user = connection.admission().userName();
         if (!needsFigures && !needsKeys) {
             connection
@@ -67,7 +68,7 @@ public final class ReportCommands {
         inquiries.answer(
                 connection,
                 () -> {
-                    var counting = keys.count(scope, databases);
+                    var counting = keys.count(keyScope, databases);
                     return (needsFigures ? statistics.gather(scope, user) : Future.succeededFuture(Figures.NONE))
                             .compose(figures -> counting.map(counts -> Map.entry(figures, counts)));
                 },

@@ -180,7 +180,9 @@ public final class ServerReport {
 
     /** Like the bucket's other figures, this covers the cluster on both ports. */
     private long evictedKeys(int bucket) {
-        return connection.client().isAtEndpoint() && founded != null && founded.has(Feature.INQUIRIES)
+        boolean isSum = connection.client().isAtEndpoint()
+                && !connection.loop().config().countsOnlyNode();
+        return isSum && founded != null && founded.has(Feature.INQUIRIES)
                 ? counters.get(NodeFigures.EVICTED + bucket)
                 : node.cacheUsage(bucket).clusterEvictedKeys();
     }

@@ -86,7 +86,9 @@ public final class Statistics {
 
     /** A node without a store has no id under which it could count for the cluster. */
     Scope scopeOf(RespConnection connection) {
-        return node.identity() == null ? Scope.NODE : Scope.of(connection);
+        return node.identity() == null || connection.loop().config().countsOnlyNode()
+                ? Scope.NODE
+                : Scope.of(connection);
     }
 
     private static Figures since(Figures figures, Map<String, Counters> resets, String user) {
