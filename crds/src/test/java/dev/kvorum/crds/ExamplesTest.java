@@ -3,6 +3,7 @@ package dev.kvorum.crds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.kvorum.crds.spec.Bucket;
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.spec.SpecRules;
 import io.fabric8.kubernetes.client.utils.Serialization;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -30,7 +32,28 @@ class ExamplesTest {
     @ParameterizedTest
     @MethodSource("examples")
     void exampleHasOnlyFieldsOfTheDefinitionAndBreaksNoRule(Path example) throws IOException {
-        for (String document : Files.readString(example).split("(?m)^---\n", -1)) {
+        assertValid(Files.readString(example));
+    }
+
+    @Test
+    void theUserOfTheReadmeGetsTheScriptsAndTransactionsThatItAdvertises() throws IOException {
+        String manifest = Files.readString(Path.of("../README.md"))
+                .split("```yaml\n", 2)[1]
+                .split("```", 2)[0];
+        assertValid(manifest);
+        String[] documents = manifest.split("(?m)^---\n", -1);
+        String bucket = Serialization.unmarshal(documents[1], JsonNode.class)
+                .at("/spec/defaultBucket")
+                .asText();
+
+        assertThat(Serialization.unmarshal(documents[0], KVCluster.class)
+                        .getSpec()
+                        .buckets())
+                .contains(Bucket.redisNamed(bucket));
+    }
+
+    private static void assertValid(String manifest) {
+        for (String document : manifest.split("(?m)^---\n", -1)) {
             JsonNode object = Serialization.unmarshal(document, JsonNode.class);
             JsonNode spec = object.get("spec");
             Optional<SmallKind> small = SmallKind.all().stream()

@@ -40,9 +40,10 @@ public record BucketTraits(
 
     public static final BucketTraits REDIS = new BucketTraits(true, false, MAX_LEADER_PAIR_BYTES, true, true, null);
 
-    /** Ends an error that a Redis bucket would not have given. */
+    /** Ends an error that a Redis bucket would not have given. The node that words it may not know the user. */
     public static final String REDIS_REMEDY =
-            "; for Redis applications, set redis: true in the KVCluster's spec (docs/redis.md)";
+            "; for Redis applications, set redis: true in the KVCluster's spec or, if you authenticate,"
+                    + " in place of defaultBucket in the KVUser's (docs/redis.md)";
 
     /** Flags in the binary form. With the second, the cache limit follows. */
     private static final int SCRIPTS = 1;

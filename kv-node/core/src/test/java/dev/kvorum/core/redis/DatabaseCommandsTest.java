@@ -69,6 +69,7 @@ class DatabaseCommandsTest {
         assertThat(redis.call("COPY", "k", "l", "DB", "-1").toString()).contains("out of range");
         assertThat(redis.call("COPY", "k", "l", "DB").toString()).contains("syntax");
         assertThat(MemoryRedis.led().call("MOVE", "k", "1").toString()).contains("redis: true");
-        assertThat(MemoryRedis.led().call("SELECT", "1").toString()).contains("redis: true");
+        assertThat(MemoryRedis.led().call("SELECT", "1").toString())
+                .contains("redis: true", "defaultBucket in the KVUser");
     }
 }
