@@ -47,6 +47,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "agreement",
             "watch",
             "expiry",
+            "messages",
             "pages",
             "groups",
             "eviction",
@@ -112,7 +113,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case NONE -> Healing.any(dice);
             case RECEIPTS, REMOVAL, CLOCK, GROUPS, TRANSACTIONS -> Healing.all(dice);
 
-            case LEADER, WATCH, EXPIRY -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
+            case LEADER, WATCH, EXPIRY, MESSAGES -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);
             case TREES -> Healing.antiEntropyAlone(dice);
             case GATE, AGREEMENT, BUSY, OTHER -> Healing.LEAST;

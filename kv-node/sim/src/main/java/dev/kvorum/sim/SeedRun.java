@@ -279,6 +279,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
+    public boolean hasPublishers() {
+        return led.hasPublishers();
+    }
+
+    @Override
     public Audience audience() {
         return led.audience();
     }

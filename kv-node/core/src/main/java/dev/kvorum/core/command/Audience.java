@@ -5,6 +5,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Notice;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The subscribers and blocked clients of the cluster, as a home sees them. Called within a step, but
@@ -29,7 +30,7 @@ public interface Audience {
         }
 
         @Override
-        public void hear(int bucket, List<Notice> notices) {}
+        public void hear(int bucket, List<Notice> notices, Notice.@Nullable Cause cause) {}
     };
 
     /** How many subscriptions would get a message on this channel. */
@@ -56,13 +57,17 @@ public interface Audience {
         return false;
     }
 
-    void hear(int bucket, List<Notice> notices);
+    /** The cause is null unless the notices come from a write with a ticket. */
+    void hear(int bucket, List<Notice> notices, Notice.@Nullable Cause cause);
+
+    /** This node has a write's reply from a later leader. The former one may still publish that write's notices. */
+    default void onFailedOver(Notice.Cause write) {}
 
     /** Hears what an acknowledged request has done. */
-    default void onAcknowledged(ClientRequest request, ClientReply reply) {
+    default void onAcknowledged(ClientRequest request, ClientReply reply, Notice.@Nullable Cause cause) {
         List<Notice> all = wantsEvents() ? WriteEvents.of(request.key(), request.operation(), reply) : reply.notices();
         if (!all.isEmpty()) {
-            hear(request.key().baseBucket(), all);
+            hear(request.key().baseBucket(), all, cause);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.List;
@@ -116,6 +117,11 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
     record Ticket(long number, Term term, int waitMs, Release release) {
         public long session() {
             return release.session();
+        }
+
+        /** Sessions and actors are random, so two series are equal only by a negligible chance. */
+        public Notice.Cause cause() {
+            return new Notice.Cause(31 * session() + term.actor() + (term.epoch() << 32) + term.number(), number);
         }
     }
 

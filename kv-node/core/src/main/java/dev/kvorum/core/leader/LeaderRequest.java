@@ -171,11 +171,12 @@ final class LeaderRequest {
     }
 
     void answer(Achieved achieved, Audience audience) {
+        Notice.Cause cause = ticket == null ? null : ticket.cause();
         if (!expired.isEmpty()) {
-            audience.hear(call.request().key().baseBucket(), expired);
+            audience.hear(call.request().key().baseBucket(), expired, cause);
         }
         if (writes || hasNotices()) {
-            audience.onAcknowledged(call.request(), Objects.requireNonNull(reply));
+            audience.onAcknowledged(call.request(), Objects.requireNonNull(reply), cause);
         }
         call.answer(Objects.requireNonNull(reply).with(achieved));
     }

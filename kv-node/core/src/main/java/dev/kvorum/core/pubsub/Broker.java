@@ -6,17 +6,20 @@ import dev.kvorum.core.pubsub.BrokerMessage.SparseLimit;
 import dev.kvorum.core.pubsub.Directory.Listeners;
 import dev.kvorum.core.redis.hyperloglog.HyperLogLogCommands;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.step.Machine;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's part of pub/sub. It tells all other nodes what its clients listen to, and so can send each message straight
- * to the nodes that want it.
+ * to the nodes that want it. There it passes the {@link CausalOrder}, from which the shell takes it.
  *
  * <p>The clients that are blocked on a key stand in a line. New elements wake only the first, and its leaving wakes the
  * next. Readers of a stream take nothing away, so all of them are woken. Each consumer group has a line of its own.
@@ -28,15 +31,46 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     /** For how long a report of a subscriber that is behind holds. It is repeated after half of that. */
     static final int BEHIND_MS = 1_000;
 
+    /**
+     * The most work between two ticks to match notices against patterns. A notice must be stamped before its reply
+     * leaves, and cannot wait. So further ones go to all nodes with patterns, which match them when they have time.
+     */
+    static final int MATCH_STEPS = 1 << 18;
+
     private final List<BrokerEffect> effects = new ArrayList<>();
     private final Directory directory = new Directory();
     private final Announcements others = new Announcements(effects::add);
     private final TreeMap<Integer, Setting> settings = new TreeMap<>();
     private final TreeMap<Integer, SparseLimit> sparseLimits = new TreeMap<>();
     private final TreeMap<Integer, Long> behindUntilMs = new TreeMap<>();
+    private final CausalOrder order;
+    private long matchStepsLeft = MATCH_STEPS;
+    private long lastReceivers;
     private boolean isEnabled;
+    private boolean isOrdered;
     private boolean hasEvents;
     private long retryAtMs = Long.MIN_VALUE;
+
+    /**
+     * @param source a random number that names this process in vector clocks
+     * @param maxWaitingBytes beyond this, messages stop waiting for earlier ones
+     */
+    public Broker(long source, long maxWaitingBytes) {
+        order = new CausalOrder(source, maxWaitingBytes, effects::add);
+    }
+
+    public CausalOrder order() {
+        return order;
+    }
+
+    /** How many subscriptions get the message of the {@link BrokerInput.Publish} that was the last input. */
+    public long lastReceivers() {
+        return lastReceivers;
+    }
+
+    public boolean isOrdered() {
+        return isOrdered;
+    }
 
     public Directory directory() {
         return directory;
@@ -77,6 +111,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         switch (input) {
             case BrokerInput.Tick() -> onTick(nowMs);
             case BrokerInput.Enabled() -> onEnabled();
+            case BrokerInput.OrderEnabled() -> isOrdered = true;
             case BrokerInput.LinkOpened(NodeId node) -> onLinkOpened(node);
             case BrokerInput.LinkClosed(NodeId node) -> onLinkClosed(node);
             case BrokerInput.Dropped(NodeId to, var message) -> onDropped(to, message);
@@ -92,10 +127,12 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
                         bucket, Math.max(wallMs, sparseLimit(bucket).version() + 1), bytes));
             case BrokerInput.Sync(long client) ->
                 others.whenKnown(nowMs, () -> effects.add(new BrokerEffect.Synced(client)));
-            case BrokerInput.Publish(Published message) -> publish(message);
+            case BrokerInput.Publish(Published message) -> publish(message, null);
+            case BrokerInput.Deliver(Published message) ->
+                directory.matching(message.channel()).forEach(to -> deliver(to, message));
+            case BrokerInput.FailedOver(var write) -> onFailedOver(write);
             case BrokerInput.Behind(int bucket) -> onBehind(nowMs, bucket);
-            case BrokerInput.Noticed(int bucket, int database, var notices) ->
-                notices.forEach(notice -> onNotice(bucket, database, notice));
+            case BrokerInput.Noticed noticed -> onNoticed(noticed);
         }
         others.runDue(nowMs);
         effects.forEach(out);
@@ -103,6 +140,8 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     }
 
     private void onTick(long nowMs) {
+        matchStepsLeft = MATCH_STEPS;
+        order.onTick(nowMs);
         if (nowMs >= retryAtMs) {
             retryAtMs = nowMs + RETRY_MS;
             inform();
@@ -117,17 +156,21 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
 
     private void onLinkOpened(NodeId node) {
         others.onOpened(node);
+        order.onOpened(node);
         inform();
     }
 
     private void onLinkClosed(NodeId node) {
         others.onClosed(node);
+        order.onClosed(node);
         directory.forget(node);
         directory.all().forEach(this::wake);
     }
 
     private void onDropped(NodeId to, BrokerMessage message) {
-        if (!(message instanceof Published
+        if (!(message.published() != null
+                || message instanceof BrokerMessage.Probe
+                || message instanceof BrokerMessage.Progress
                 || message instanceof BrokerMessage.Filled
                 || message instanceof BrokerMessage.Behind)) {
             others.onDropped(to);
@@ -135,7 +178,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     }
 
     private void onMessage(long nowMs, NodeId from, BrokerMessage message) {
-        if (!others.isLinked(from)) {
+        if (!others.isLinked(from) && !(message instanceof BrokerMessage.Clock)) {
             return;
         }
         switch (message) {
@@ -146,7 +189,11 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerMessage.Mark(long number) ->
                 effects.add(new BrokerEffect.Send(from, new BrokerMessage.Seen(number)));
             case BrokerMessage.Seen(long number) -> others.onSeen(from, number);
-            case Published published -> directory.matching(published.channel()).forEach(to -> deliver(to, published));
+            case Published published -> order.addDue(published);
+            case BrokerMessage.Stamped stamped -> order.onStamped(from, stamped);
+            case BrokerMessage.Clock(VectorClock clock) -> order.learn(clock);
+            case BrokerMessage.Probe() -> effects.add(new BrokerEffect.Send(from, order.progress()));
+            case BrokerMessage.Progress(long source, long number) -> order.onProgress(from, source, number);
             case BrokerMessage.Filled(Topic key) -> directory.matching(key).forEach(this::wake);
             case BrokerMessage.Behind(int bucket) -> behindUntilMs.put(bucket, nowMs + BEHIND_MS);
         }
@@ -189,34 +236,70 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         });
     }
 
-    private void onNotice(int bucket, int database, Notice notice) {
-        switch (notice) {
-            case Notice.Message it ->
-                publish(Published.on(Topic.of(bucket, Topic.Kind.CHANNEL, it.channel()), it.message()));
-            case Notice.Event event -> flags(bucket).messages(event, database).forEach(this::publish);
-            case Notice.Filled filled -> {
-                for (Topic.Kind kind : Topic.Kind.OF_KEYS) {
-                    Topic key = Topic.of(
-                            Topic.bucketOf(filled.key().bucket()),
-                            kind,
-                            filled.key().bytes());
-                    spread(key, new BrokerMessage.Filled(key), this::wake);
-                }
+    private void onFailedOver(Notice.Cause write) {
+        if (isOrdered) {
+            order.learn(VectorClock.of(write.series(), write.number()));
+        }
+    }
+
+    private void onNoticed(BrokerInput.Noticed noticed) {
+        List<Published> messages = new ArrayList<>();
+        for (Notice notice : noticed.notices()) {
+            switch (notice) {
+                case Notice.Message it ->
+                    messages.add(
+                            Published.on(Topic.of(noticed.bucket(), Topic.Kind.CHANNEL, it.channel()), it.message()));
+                case Notice.Event event ->
+                    messages.addAll(flags(noticed.bucket()).messages(event, noticed.database()));
+                case Notice.Filled filled -> onFilled(filled.key());
+            }
+        }
+        for (Published message : messages) {
+            long steps = directory.patternSteps(noticed.bucket())
+                    * (16 + message.channel().name().length());
+            if (steps <= matchStepsLeft) {
+                matchStepsLeft -= steps;
+                publish(message, noticed.cause());
+            } else {
+                send(message, noticed.cause(), directory.possibleReceivers(message.channel()), true);
             }
         }
     }
 
-    private void publish(Published message) {
-        spread(message.channel(), message, listeners -> deliver(listeners, message));
+    private void onFilled(Key filled) {
+        for (Topic.Kind kind : Topic.Kind.OF_KEYS) {
+            Topic key = Topic.of(Topic.bucketOf(filled.bucket()), kind, filled.bytes());
+            TreeSet<NodeId> nodes = new TreeSet<>();
+            for (Listeners line : directory.matching(key)) {
+                wake(line);
+                nodes.addAll(line.elsewhere.keySet());
+            }
+            nodes.forEach(node -> effects.add(new BrokerEffect.Send(node, new BrokerMessage.Filled(key))));
+        }
     }
 
-    private void spread(Topic topic, BrokerMessage message, Consumer<Listeners> here) {
+    private void publish(Published message, Notice.@Nullable Cause cause) {
         TreeSet<NodeId> nodes = new TreeSet<>();
-        for (Listeners listeners : directory.matching(topic)) {
-            here.accept(listeners);
+        boolean isForSelf = false;
+        lastReceivers = 0;
+        for (Listeners listeners : directory.matching(message.channel())) {
             nodes.addAll(listeners.elsewhere.keySet());
+            isForSelf |= !listeners.own.isEmpty();
+            lastReceivers += listeners.count();
         }
-        nodes.forEach(node -> effects.add(new BrokerEffect.Send(node, message)));
+        if (lastReceivers > 0) {
+            send(message, cause, nodes, isForSelf);
+        }
+    }
+
+    private void send(Published message, Notice.@Nullable Cause cause, Set<NodeId> nodes, boolean isForSelf) {
+        BrokerMessage sent = isOrdered ? order.stamp(message, cause) : message;
+        nodes.forEach(node -> effects.add(new BrokerEffect.Send(node, sent)));
+        if (isForSelf && sent instanceof BrokerMessage.Stamped stamped) {
+            order.add(stamped);
+        } else if (isForSelf) {
+            order.addDue(message);
+        }
     }
 
     private void deliver(Listeners to, Published message) {

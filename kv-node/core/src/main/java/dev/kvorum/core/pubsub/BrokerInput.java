@@ -3,6 +3,7 @@ package dev.kvorum.core.pubsub;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.NodeId;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What happens to a {@link Broker}. A client is the id of a connection to this node. */
 public sealed interface BrokerInput {
@@ -10,6 +11,9 @@ public sealed interface BrokerInput {
 
     /** The cluster's feature level allows the broker's messages from now on. */
     record Enabled() implements BrokerInput {}
+
+    /** It also allows those of the {@link CausalOrder}. */
+    record OrderEnabled() implements BrokerInput {}
 
     record LinkOpened(NodeId node) implements BrokerInput {}
 
@@ -39,9 +43,16 @@ public sealed interface BrokerInput {
 
     record Publish(BrokerMessage.Published message) implements BrokerInput {}
 
+    /** Matches a message from {@link CausalOrder#poll} against the topics of this node's subscribers. */
+    record Deliver(BrokerMessage.Published message) implements BrokerInput {}
+
+    /** This node has got a write's reply from a later leader than the one that ran it. */
+    record FailedOver(Notice.Cause write) implements BrokerInput {}
+
     /** A subscriber has left many of the bucket's keyspace notifications unread. */
     record Behind(int bucket) implements BrokerInput {}
 
     /** This node, as the home, has acknowledged a request with these notices. */
-    record Noticed(int bucket, int database, List<Notice> notices) implements BrokerInput {}
+    record Noticed(int bucket, int database, List<Notice> notices, Notice.@Nullable Cause cause)
+            implements BrokerInput {}
 }

@@ -8,8 +8,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,6 +44,10 @@ public final class Directory {
 
     private final TreeMap<Topic, Listeners> topics = new TreeMap<>();
     private final TreeMap<Integer, Long> patternSteps = new TreeMap<>();
+
+    /** For each bucket, how many patterns each other node has. */
+    private final TreeMap<Integer, TreeMap<NodeId, Integer>> patternsElsewhere = new TreeMap<>();
+
     private long elsewhereBytes;
 
     Directory() {}
@@ -128,6 +134,21 @@ public final class Directory {
         return found;
     }
 
+    /** The other nodes that listen to the channel or to any pattern of its bucket. This matches no pattern. */
+    Set<NodeId> possibleReceivers(Topic channel) {
+        TreeSet<NodeId> nodes =
+                new TreeSet<>(patternsElsewhere(channel.bucket()).keySet());
+        Listeners exact = topics.get(channel);
+        if (exact != null) {
+            nodes.addAll(exact.elsewhere.keySet());
+        }
+        return nodes;
+    }
+
+    private SortedMap<NodeId, Integer> patternsElsewhere(int bucket) {
+        return patternsElsewhere.computeIfAbsent(bucket, _ -> new TreeMap<>());
+    }
+
     void change(Topic topic, Consumer<Listeners> change) {
         int before = topics.size();
         Listeners listeners = topics.computeIfAbsent(topic, Listeners::new);
@@ -144,7 +165,14 @@ public final class Directory {
     }
 
     void count(NodeId node, Topic topic, int clients) {
-        change(topic, listeners -> listeners.elsewhere.compute(node, (_, _) -> clients > 0 ? clients : null));
+        change(topic, listeners -> {
+            int before = listeners.elsewhere.size();
+            listeners.elsewhere.compute(node, (_, _) -> clients > 0 ? clients : null);
+            int more = listeners.elsewhere.size() - before;
+            if (topic.kind() == Topic.Kind.PATTERN && more != 0) {
+                patternsElsewhere(topic.bucket()).merge(node, more, (had, _) -> had + more == 0 ? null : had + more);
+            }
+        });
     }
 
     void forget(NodeId node) {

@@ -160,6 +160,7 @@ final class Forwards {
                     && write.request.operation().onlyReads()) {
                 routeAnew(write);
             } else if (reply != null) {
+                tickets.onCompleted(write, verdict.term());
                 end(write, reply);
             } else {
                 onNotRun(write, from, verdict);

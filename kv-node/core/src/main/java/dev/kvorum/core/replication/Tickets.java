@@ -1,5 +1,6 @@
 package dev.kvorum.core.replication;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.LeaderMessage.Inquiry;
 import dev.kvorum.core.lane.LeaderMessage.Release;
 import dev.kvorum.core.lane.LeaderMessage.Ticket;
@@ -77,6 +78,14 @@ final class Tickets {
         Issued issued = issued(shard);
         issued.promised = leading.promised(shard);
         issued.term = term;
+    }
+
+    /** The leader of this term has told the write's reply. */
+    void onCompleted(ForwardOperation write, Term term) {
+        boolean mayPublish = Programs.isProgram(write.request.operation()) || here.audience.wantsEvents();
+        if (mayPublish && write.ticket != null && !write.ticket.term().equals(term)) {
+            here.audience.onFailedOver(write.ticket.cause());
+        }
     }
 
     private Issued issued(int shard) {

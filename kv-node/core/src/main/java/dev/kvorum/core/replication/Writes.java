@@ -515,7 +515,7 @@ final class Writes {
             }
         }
         if (!write.isRepeated) {
-            here.audience.onAcknowledged(write.request, reply);
+            here.audience.onAcknowledged(write.request, reply, null);
         }
         write.end(here, admission, reply);
     }

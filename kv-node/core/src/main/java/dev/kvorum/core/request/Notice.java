@@ -18,4 +18,11 @@ public sealed interface Notice {
 
     /** A collection got elements, for which blocked clients may be waiting. */
     record Filled(Key key) implements Notice {}
+
+    /**
+     * Names the forwarded write from which notices come, by its ticket.
+     *
+     * @param series the same for the tickets of one lane and term, whose numbers rise
+     */
+    record Cause(long series, long number) {}
 }

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.SequencedSet;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -227,7 +228,7 @@ class EvictionTest {
         }
 
         @Override
-        public void hear(int bucket, List<Notice> notices) {
+        public void hear(int bucket, List<Notice> notices, Notice.@Nullable Cause cause) {
             events.addAll(notices);
         }
     }

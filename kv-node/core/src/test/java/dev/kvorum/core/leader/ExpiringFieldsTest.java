@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** How leaders remove the expired fields of hashes, and what subscribers hear of it. */
@@ -144,7 +145,7 @@ class ExpiringFieldsTest implements Audience {
     }
 
     @Override
-    public void hear(int bucket, List<Notice> notices) {
+    public void hear(int bucket, List<Notice> notices, Notice.@Nullable Cause cause) {
         for (Notice notice : notices) {
             if (notice instanceof Notice.Event event) {
                 events.add(event.name());

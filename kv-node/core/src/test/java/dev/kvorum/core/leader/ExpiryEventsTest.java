@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -224,7 +225,7 @@ class ExpiryEventsTest implements Audience {
     }
 
     @Override
-    public void hear(int bucket, List<Notice> notices) {
+    public void hear(int bucket, List<Notice> notices, Notice.@Nullable Cause cause) {
         for (Notice notice : notices) {
             if (notice instanceof Notice.Event event && event.name().equals("expired")) {
                 events.add(event.key());

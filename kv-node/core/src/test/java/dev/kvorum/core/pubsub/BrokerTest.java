@@ -3,6 +3,7 @@ package dev.kvorum.core.pubsub;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.Topic.Kind;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
@@ -21,11 +22,14 @@ class BrokerTest {
             .toList();
     private static final Topic NEWS = new Topic(0, Kind.CHANNEL, "news");
     private static final Topic JOBS = new Topic(0, Kind.LIST, "jobs");
+    private static final int MAX_WAITING_BYTES = 1_000;
     private static final Key KEY = new Key(0, JOBS.bytes());
 
     private record Sent(int from, int to, BrokerMessage message) {}
 
-    private final List<Broker> brokers = Stream.generate(Broker::new).limit(3).toList();
+    private final List<Broker> brokers = Stream.of(7, -3, 0)
+            .map(source -> new Broker(source, MAX_WAITING_BYTES))
+            .toList();
     private final ArrayDeque<Sent> wire = new ArrayDeque<>();
     private final List<String> told = new ArrayList<>();
     private long nowMs;
@@ -33,6 +37,7 @@ class BrokerTest {
     BrokerTest() {
         for (int node = 0; node < 3; node++) {
             step(node, new BrokerInput.Enabled());
+            step(node, new BrokerInput.OrderEnabled());
             step(node, new BrokerInput.LinkOpened(IDS.get((node + 1) % 3)));
             step(node, new BrokerInput.LinkOpened(IDS.get((node + 2) % 3)));
         }
@@ -41,7 +46,7 @@ class BrokerTest {
 
     @Test
     void nothingIsSentBelowTheFeatureLevel() {
-        Broker broker = new Broker();
+        Broker broker = new Broker(1, MAX_WAITING_BYTES);
         List<BrokerEffect> effects = new ArrayList<>();
         broker.step(0, new BrokerInput.LinkOpened(IDS.get(1)), effects::add);
         broker.step(0, new BrokerInput.Tick(), effects::add);
@@ -198,22 +203,157 @@ class BrokerTest {
         });
     }
 
+    @Test
+    void messageHasNoStampWhileOlderNodesMayGetIt() {
+        Broker broker = new Broker(1, MAX_WAITING_BYTES);
+        Published message = Published.on(NEWS, new byte[0]);
+        List<BrokerEffect> effects = new ArrayList<>();
+        Stream.of(
+                        new BrokerInput.LinkOpened(IDS.get(1)),
+                        new BrokerInput.Received(IDS.get(1), new BrokerMessage.Count(NEWS, 1)),
+                        new BrokerInput.FailedOver(new Notice.Cause(5, 5)),
+                        new BrokerInput.Publish(message))
+                .forEach(input -> broker.step(0, input, effects::add));
+        assertThat(effects).containsExactly(new BrokerEffect.Send(IDS.get(1), message));
+        assertThat(broker.order().clock().size()).isZero();
+    }
+
+    @Test
+    void messageWaitsForAnEarlierOneEvenAcrossAPauseOfItsReceiver() {
+        List<Sent> delayed = overtake();
+        nowMs += 4 * CausalOrder.PATIENCE_MS;
+        step(2, new BrokerInput.Tick());
+        wire.addAll(delayed);
+        assertThat(pass()).containsExactly("[1] news first", "[1] news second");
+    }
+
+    @Test
+    void silentNodeDelaysMessagesOnceAndLosesOnlyTheOvertakenOnes() {
+        List<Sent> delayed = overtake();
+        tick(2, CausalOrder.PATIENCE_MS);
+        assertThat(told).containsExactly("[1] news second");
+        publish(0, "third");
+        tellClock(0, 1);
+        publish(1, "fourth");
+        publish(0, "fifth");
+        delayed.addAll(passAllButFrom(0));
+        assertThat(pass()).containsExactly("[1] news second", "[1] news fourth");
+        wire.addAll(delayed);
+        assertThat(pass()).containsExactly("[1] news fifth");
+        assertThat(brokers.get(2).order().overtaken()).isEqualTo(2);
+    }
+
+    @Test
+    void closedLinkEndsTheWait() {
+        overtake();
+        step(2, new BrokerInput.LinkClosed(IDS.get(0)));
+        assertThat(told).containsExactly("[1] news second");
+    }
+
+    @Test
+    void fullMemoryEndsTheWait() {
+        overtake();
+        publish(1, "x".repeat(MAX_WAITING_BYTES));
+        assertThat(pass()).hasSize(2);
+        assertThat(brokers.get(2).order().sizeBytes()).isZero();
+    }
+
+    @Test
+    void messageForOtherNodesDelaysOnlyByAProbe() {
+        join(0, 2, new Topic(0, Kind.CHANNEL, "jobs"));
+        join(2, 1, NEWS);
+        pass();
+        notice(0, new Notice.Message(JOBS.bytes(), "first".getBytes(UTF_8)));
+        tellClock(0, 1);
+        publish(1, "second");
+        assertThat(pass()).containsExactly("[2] jobs first", "[1] news second");
+    }
+
+    @Test
+    void clockIsEmptyWithoutListenersAndForgetsOldEntries() {
+        publish(0, "unheard");
+        assertThat(brokers.get(0).order().clock().size()).isZero();
+        overtake();
+        tick(1, 2 * CausalOrder.ENTRY_MS);
+        tellClock(0, 1);
+        assertThat(brokers.get(1).order().clock().size()).isZero();
+    }
+
+    @Test
+    void noticesBeyondTheTimeForMatchingAreMatchedByTheNodesWithPatterns() {
+        Topic ended = new Topic(0, Kind.PATTERN, "e*");
+        join(1, 1, new Topic(0, Kind.PATTERN, "n*"));
+        join(2, 2, ended);
+        step(2, new BrokerInput.Leave(2, List.of(ended)));
+        pass();
+        for (int steps = 0; steps <= Broker.MATCH_STEPS; steps += 16) {
+            notice(0, new Notice.Message(new byte[0], new byte[0]));
+        }
+        notice(0, new Notice.Message(NEWS.bytes(), "hi".getBytes(UTF_8)));
+        assertThat(wire).extracting(Sent::to).containsExactly(1, 1);
+        assertThat(pass()).containsExactly("[1] news hi");
+    }
+
+    /** Node 2 gets a client's second message from node 1. Returns what node 0 has sent, with the first. */
+    private List<Sent> overtake() {
+        join(2, 1, NEWS);
+        pass();
+        publish(0, "first");
+        tellClock(0, 1);
+        publish(1, "second");
+        List<Sent> delayed = passAllButFrom(0);
+        assertThat(told).isEmpty();
+        return delayed;
+    }
+
+    private List<Sent> passAllButFrom(int node) {
+        List<Sent> delayed = new ArrayList<>();
+        for (Sent sent = wire.poll(); sent != null; sent = wire.poll()) {
+            if (sent.from() == node) {
+                delayed.add(sent);
+            } else {
+                receive(sent);
+            }
+        }
+        return delayed;
+    }
+
+    private void receive(Sent sent) {
+        step(
+                sent.to(),
+                new BrokerInput.Received(
+                        IDS.get(sent.from()),
+                        BrokerMessage.decode(sent.message().encode())));
+    }
+
+    private void tellClock(int from, int to) {
+        receive(new Sent(
+                from, to, new BrokerMessage.Clock(brokers.get(from).order().clock())));
+    }
+
+    private void publish(int node, String text) {
+        step(node, new BrokerInput.Publish(Published.on(NEWS, text.getBytes(UTF_8))));
+    }
+
+    private void tick(int node, int forMs) {
+        for (int passedMs = 0; passedMs < forMs; passedMs += 50) {
+            nowMs += 50;
+            step(node, new BrokerInput.Tick());
+        }
+    }
+
     private void join(int node, long client, Topic topic) {
         step(node, new BrokerInput.Join(client, List.of(topic)));
     }
 
     private void notice(int node, Notice notice) {
-        step(node, new BrokerInput.Noticed(0, 7, List.of(notice)));
+        step(node, new BrokerInput.Noticed(0, 7, List.of(notice), null));
     }
 
     /** Delivers all messages, and returns what clients were told since the last call. */
     private List<String> pass() {
         for (Sent sent = wire.poll(); sent != null; sent = wire.poll()) {
-            step(
-                    sent.to(),
-                    new BrokerInput.Received(
-                            IDS.get(sent.from()),
-                            BrokerMessage.decode(sent.message().encode())));
+            receive(sent);
         }
         List<String> news = List.copyOf(told);
         told.clear();
@@ -230,5 +370,9 @@ class BrokerTest {
                 case BrokerEffect.Synced(long client) -> told.add("synced " + client);
             }
         });
+        Published due = brokers.get(node).order().poll();
+        if (due != null) {
+            step(node, new BrokerInput.Deliver(due));
+        }
     }
 }

@@ -10,6 +10,7 @@ import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.node.lane.ClockSender;
 import dev.kvorum.core.node.lane.LaneLoop;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.node.lane.Lanes;
@@ -135,6 +136,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final OwnThread thread;
     private final Stalls stalls;
     private final CacheRefusals cacheRefusals = new CacheRefusals();
+    private final ClockSender clocks = new ClockSender(this::send);
     private final Ticks ticks;
     private volatile @Nullable LaneLoop data;
     private @Nullable ReplicationInput adopted;
@@ -419,7 +421,10 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     @Override
     public void perform(ReplicationEffect effect) {
         switch (effect) {
-            case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> outbox.send(to, message);
+            case ReplicationEffect.Send(NodeId to, ReplicationMessage message) -> {
+                clocks.before(to, message, node.broker().clock(), node.broker());
+                outbox.send(to, message);
+            }
             case ReplicationEffect.Reply _,
                     ReplicationEffect.Prolonged _,
                     ReplicationEffect.ToAllLanes _,
@@ -511,6 +516,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     @Override
     public void onOpened(PeerLink link) {
         outbox.open(link);
+        clocks.forget(link.peer);
         tellBroker(new BrokerInput.LinkOpened(link.peer));
         step(new ReplicationInput.LinkOpened(link.peer));
     }
@@ -518,6 +524,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     @Override
     public void onClosed(PeerLink link) {
         if (outbox.close(link)) {
+            clocks.forget(link.peer);
             tellBroker(new BrokerInput.LinkClosed(link.peer));
             step(new ReplicationInput.LinkClosed(link.peer));
         }
@@ -526,7 +533,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     @Override
     public void onMessage(NodeId from, ReplicationMessage message) {
         if (message instanceof ReplicationMessage.ForBroker(byte[] encoded)) {
-            node.broker().receive(from, BrokerMessage.decode(encoded));
+            node.broker().step(new BrokerInput.Received(from, BrokerMessage.decode(encoded)));
         } else {
             step(new ReplicationInput.Received(from, message));
         }
@@ -534,8 +541,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
 
     @Override
     public boolean send(NodeId to, BrokerMessage message) {
-        boolean mayLeave =
-                !(message instanceof BrokerMessage.Published) || outbox.waitingBytes(to) < MAX_PUBLISHED_BYTES;
+        boolean mayLeave = message.published() == null || outbox.waitingBytes(to) < MAX_PUBLISHED_BYTES;
         return mayLeave && outbox.send(to, new ReplicationMessage.ForBroker(message.encode()));
     }
 

@@ -6,7 +6,9 @@ import dev.kvorum.core.pubsub.BrokerEffect;
 import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.pubsub.BrokerMessage.Published;
+import dev.kvorum.core.pubsub.CausalOrder;
 import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.pubsub.VectorClock;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
@@ -19,6 +21,7 @@ import dev.kvorum.server.memory.TopicMemory;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.Context;
+import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -65,7 +68,7 @@ public final class BrokerShell implements Audience {
         boolean send(NodeId to, BrokerMessage message);
     }
 
-    private final Broker broker = new Broker();
+    private final Broker broker;
     private final Supplier<@Nullable CurrentRing> ring;
     private final Budget budget;
     private final Sender sender;
@@ -79,10 +82,12 @@ public final class BrokerShell implements Audience {
     private final IdentityHashMap<byte[], Integer> largeHolders = new IdentityHashMap<>();
 
     private final Holding large;
+    private final Holding undelivered;
     private final Map<Long, Client> clients = new HashMap<>();
     private final Map<Long, String> blockedUsers = new HashMap<>();
     private volatile boolean isIdle = true;
     private volatile boolean hasEvents;
+    private volatile VectorClock clock = VectorClock.EMPTY;
     private long delivered;
     private long dropped;
     private long disconnected;
@@ -94,6 +99,8 @@ public final class BrokerShell implements Audience {
         this.topics = new TopicMemory(budget.clients().mostBytes());
         this.queued = new Allowance(budget.clients().mostBytes() / 8);
         this.unmatched = new Allowance(budget.clients().mostBytes() / 8);
+        this.broker = new Broker(new SecureRandom().nextLong(), queued.mostBytes());
+        this.undelivered = new Holding(budget.clients());
         this.elsewhere = topics.forOtherNodes();
         this.large = new Holding(budget.clients());
     }
@@ -104,18 +111,52 @@ public final class BrokerShell implements Audience {
     }
 
     public synchronized boolean isBusy() {
-        return large.bytes() + queued.usedBytes() + budget.peers().usedBytes() > BUSY_BYTES;
+        return undelivered.bytes()
+                        + large.bytes()
+                        + queued.usedBytes()
+                        + budget.peers().usedBytes()
+                > BUSY_BYTES;
+    }
+
+    public VectorClock clock() {
+        return clock;
     }
 
     public synchronized void step(BrokerInput input) {
+        take(input);
+        deliverDue();
+    }
+
+    private void take(BrokerInput input) {
         CurrentRing current = ring.get();
         if (!broker.isEnabled() && current != null && current.has(Feature.REDIS)) {
             broker.step(Clock.nowMs(), new BrokerInput.Enabled(), this::perform);
         }
+        if (!broker.isOrdered() && current != null && current.has(Feature.ORDERED_MESSAGES)) {
+            broker.step(Clock.nowMs(), new BrokerInput.OrderEnabled(), this::perform);
+        }
         broker.step(Clock.nowMs(), input, this::perform);
+        clock = broker.order().clock();
         elsewhere.resize(broker.directory().elsewhereBytes());
         isIdle = broker.directory().size() == 0;
         hasEvents = broker.hasEvents();
+    }
+
+    /** After a wait, megabytes may be due. Handed to the loops at once, they would disconnect their subscribers. */
+    private void deliverDue() {
+        CausalOrder order = broker.order();
+        while (queued.usedBytes() < queued.mostBytes() / 2 || order.sizeBytes() > queued.mostBytes()) {
+            Published next = order.poll();
+            if (next == null) {
+                break;
+            }
+            match(
+                    next.channel().bucket(),
+                    next.sizeBytes(),
+                    () -> take(new BrokerInput.Deliver(next)),
+                    () -> dropped++);
+        }
+        undelivered.resize(order.sizeBytes());
     }
 
     public synchronized <T> T read(Function<Broker, T> question) {
@@ -126,23 +167,16 @@ public final class BrokerShell implements Audience {
     public void publish(Published message, Context caller, Consumer<OptionalLong> then) {
         var receivers = new CompletableFuture<OptionalLong>();
         Runnable publish = () -> {
-            step(new BrokerInput.Publish(message));
-            receivers.complete(OptionalLong.of(broker.directory().receivers(message.channel())));
+            take(new BrokerInput.Publish(message));
+            long count = broker.lastReceivers();
+            deliverDue();
+            receivers.complete(OptionalLong.of(count));
         };
         match(message.channel().bucket(), message.sizeBytes(), publish, () -> receivers.complete(OptionalLong.empty()));
         if (receivers.isDone()) {
             then.accept(receivers.join());
         } else {
             var _ = receivers.thenAccept(count -> hand(caller, 0, () -> then.accept(count)));
-        }
-    }
-
-    public void receive(NodeId from, BrokerMessage message) {
-        var input = new BrokerInput.Received(from, message);
-        if (message instanceof Published it) {
-            match(it.channel().bucket(), it.sizeBytes(), () -> step(input), () -> dropped++);
-        } else {
-            step(input);
         }
     }
 
@@ -212,7 +246,10 @@ public final class BrokerShell implements Audience {
                 Reading.of("blocked_clients", "Connections that wait in a blocking command.", blockedUsers.size()),
                 Reading.of("pubsub_topic_bytes", "Memory for subscriptions and blocked clients.", topics.usedBytes()),
                 Reading.of("pubsub_delivered_total", "Messages handed to this node's subscribers.", delivered),
-                Reading.of("pubsub_dropped_total", "Messages dropped for lack of memory or time.", dropped),
+                Reading.of(
+                        "pubsub_dropped_total",
+                        "Messages dropped for lack of memory or time.",
+                        dropped + broker.order().overtaken()),
                 Reading.of(
                         "pubsub_disconnects_total",
                         "Subscribers disconnected because they fell behind.",
@@ -248,25 +285,24 @@ public final class BrokerShell implements Audience {
 
     @Override
     public synchronized boolean isBehind(int bucket) {
-        return broker.isBehind(bucket, Clock.nowMs()) || queued.usedBytes() + unmatched.usedBytes() > BUSY_BYTES;
+        return broker.isBehind(bucket, Clock.nowMs())
+                || undelivered.bytes() + queued.usedBytes() + unmatched.usedBytes() > BUSY_BYTES;
     }
 
     @Override
-    public void hear(int bucket, List<Notice> notices) {
+    public void hear(int bucket, List<Notice> notices, Notice.@Nullable Cause cause) {
         CurrentRing current = ring.get();
         if (!isIdle && current != null && bucket < current.buckets().size()) {
             BucketSettings settings = current.buckets().get(bucket);
-            for (Notice notice : notices) {
-                var input = new BrokerInput.Noticed(
-                        bucket, settings.hasDatabase() ? settings.database() : 0, List.of(notice));
-                switch (notice) {
-                    case Notice.Filled _ -> step(input);
-                    case Notice.Event it -> match(bucket, it.key().bytes().length, () -> step(input), () -> dropped++);
-                    case Notice.Message it ->
-                        match(bucket, it.channel().length + it.message().length, () -> step(input), () -> dropped++);
-                }
-            }
+            int database = settings.hasDatabase() ? settings.database() : 0;
+            // One request can have thousands, so other loops get the lock in between.
+            notices.forEach(notice -> step(new BrokerInput.Noticed(bucket, database, List.of(notice), cause)));
         }
+    }
+
+    @Override
+    public void onFailedOver(Notice.Cause write) {
+        step(new BrokerInput.FailedOver(write));
     }
 
     // ---- effects
@@ -289,7 +325,7 @@ public final class BrokerShell implements Audience {
                 onDropped(to, message);
             }
         };
-        if (!hand(sender.context(), message instanceof Published it ? it : null, 0, sending)) {
+        if (!hand(sender.context(), message.published(), message.sizeBytes(), sending)) {
             dropped++;
         }
     }
@@ -309,16 +345,20 @@ public final class BrokerShell implements Audience {
         }
         byLoop.forEach((loop, told) -> {
             List<Client> all = List.copyOf(told.values());
-            if (!hand(loop, message, ids.size(), () -> all.forEach(news))) {
+            if (!hand(
+                    loop,
+                    message,
+                    message == null ? 0 : message.sizeBytes() + 8 * ids.size(),
+                    () -> all.forEach(news))) {
                 told.keySet().forEach(clients::remove);
                 hand(loop, 0, () -> all.forEach(Client::onMissed));
             }
         });
     }
 
-    private boolean hand(Context loop, @Nullable Published message, int receivers, Runnable task) {
+    private boolean hand(Context loop, @Nullable Published message, int bytes, Runnable task) {
         if (message == null || message.content().length <= Budget.LARGE_VALUE_BYTES) {
-            return hand(loop, message == null ? 0 : message.sizeBytes() + 8 * receivers, task);
+            return hand(loop, bytes, task);
         }
         byte[] content = message.content();
         if (!largeHolders.containsKey(content) && !large.tryResizeFully(large.bytes() + content.length)) {

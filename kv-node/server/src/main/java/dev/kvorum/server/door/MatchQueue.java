@@ -23,6 +23,7 @@ final class MatchQueue {
     private final ArrayDeque<Entry> entries = new ArrayDeque<>();
     private long bytes;
     private boolean isDue;
+    private boolean isWorking;
 
     /** A bucket takes at most half of what the others leave of {@code memory}. */
     MatchQueue(Object lock, Allowance memory) {
@@ -43,13 +44,21 @@ final class MatchQueue {
         } else {
             drop.run();
         }
-        work();
+        // A PUBLISH adds its own delivery, which must not recurse as deep as the queue is long.
+        if (!isWorking) {
+            work();
+        }
     }
 
     private void work() {
         TurnBudget turn = TurnBudget.current();
-        while (!entries.isEmpty() && turn.hasTime()) {
-            runNext();
+        isWorking = true;
+        try {
+            while (!entries.isEmpty() && turn.hasTime()) {
+                runNext();
+            }
+        } finally {
+            isWorking = false;
         }
         if (!entries.isEmpty() && !isDue) {
             isDue = true;

@@ -48,6 +48,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -395,7 +396,7 @@ class CommandPathsPropertyIT {
             hlc = revision;
             hasSeenCall = OlderNodes.hasCall(request.operation());
             objects.putAll(done.changed());
-            onAcknowledged(request, done.reply());
+            onAcknowledged(request, done.reply(), null);
             sink.reply(done.reply());
         }
 
@@ -435,7 +436,7 @@ class CommandPathsPropertyIT {
         }
 
         @Override
-        public void hear(int number, List<Notice> notices) {
+        public void hear(int number, List<Notice> notices, Notice.@Nullable Cause cause) {
             for (Notice notice : notices) {
                 if (notice instanceof Notice.Event(char group, String name, Key key)) {
                     events.add(group + " " + name + " " + new String(key.bytes(), ISO_8859_1));

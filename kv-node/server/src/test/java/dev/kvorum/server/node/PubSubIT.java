@@ -25,13 +25,14 @@ class PubSubIT extends OnRealNodes {
         nodes.buckets.add(BucketSettings.led("led").with(new BucketTraits(true, false, 10_240, false)));
         nodes.foundAll();
         nodes.awaitLinked();
-        nodes.awaitFeature(Feature.INQUIRIES);
+        nodes.awaitFeature(Feature.ORDERED_MESSAGES);
         nodes.awaitFirstHomes();
         for (String bucket : List.of("default", "led")) {
             try (RedisTalk writer = open(0, bucket)) {
                 messagesArrive(bucket, writer);
                 lineIsServedInOrder(bucket, writer);
             }
+            messagesKeepTheirOrder(bucket);
         }
         toolsSeeTheWholeCluster();
         waitOutlastsTheLeader();
@@ -55,6 +56,31 @@ class PubSubIT extends OnRealNodes {
         }
         LoopbackNodes.awaitTrue(
                 "the subscription ends", () -> ask(writer, "PUBLISH news c").equals(":0"));
+    }
+
+    /** At least one of the two nodes is not the home, so its client's messages leave from two nodes by turns. */
+    private void messagesKeepTheirOrder(String bucket) throws IOException {
+        for (int node = 0; node < 2; node++) {
+            try (RedisTalk listener = open(node, bucket);
+                    RedisTalk writer = open(node, bucket)) {
+                ask(listener, "SUBSCRIBE turns");
+                List<String> sent = new ArrayList<>();
+                for (int turn = 100; turn < 200; turn += 2) {
+                    String replies =
+                            ask(writer, "MULTI;SET k v;PUBLISH turns " + turn + ";EXEC;PUBLISH turns " + (turn + 1));
+                    // A write may fail while homes change, and its message then has no place in the order.
+                    if (!replies.contains(";-")) {
+                        sent.addAll(List.of("" + turn, "" + (turn + 1)));
+                    }
+                }
+                ask(writer, "PUBLISH turns end");
+                List<String> received = new ArrayList<>();
+                for (String line = listener.reply(); !line.endsWith("end"); line = listener.reply()) {
+                    received.add(line.substring(line.length() - 3));
+                }
+                assertThat(received).filteredOn(sent::contains).isNotEmpty().isSorted();
+            }
+        }
     }
 
     private void lineIsServedInOrder(String bucket, RedisTalk writer) throws IOException {

@@ -44,6 +44,7 @@ public final class LeaderRun {
     private final Histories histories;
     private final ExpirySubscriber subscriber;
     private final List<Watcher> watchers = new ArrayList<>();
+    private @Nullable MessageClients messages;
     private boolean hasBegun;
 
     /** @param excusedUntilUs the virtual time up to which an accepted loss may have taken writes of a key */
@@ -96,6 +97,17 @@ public final class LeaderRun {
             transactions.begin(
                     ambushes == null ? TransactionRun.Pace.LIGHT : TransactionRun.Pace.BUSY, clocks, dice.split());
         }
+        if (hasBegun) {
+            beginMessages();
+        }
+    }
+
+    private void beginMessages() {
+        WorldSettings.Area area = world.settings().flaws().area();
+        if (area == WorldSettings.Area.MESSAGES || (area == WorldSettings.Area.NONE && dice.chance(250))) {
+            messages = new MessageClients(world, dice.split());
+            messages.begin();
+        }
     }
 
     /** It often comes when keys have their expiries already. Like watchers, it could hide other bugs. */
@@ -104,6 +116,10 @@ public final class LeaderRun {
         if (area == WorldSettings.Area.EXPIRY || (area == WorldSettings.Area.NONE && dice.chance(400))) {
             world.schedule().after(dice.between(0L, dice.of(1, 3_000_000, 20_000_000)), subscriber::subscribe);
         }
+    }
+
+    public boolean hasPublishers() {
+        return messages != null;
     }
 
     public Audience audience() {
@@ -145,6 +161,9 @@ public final class LeaderRun {
         if (connections != null) {
             connections.stop();
         }
+        if (messages != null) {
+            messages.stop();
+        }
         clients.stop();
         transactions.stop();
         watchers.forEach(Watcher::calmDown);
@@ -152,6 +171,9 @@ public final class LeaderRun {
 
     /** Called when the rest of the cluster has recovered. It may leave a node down. */
     public void finish(Decided newest) {
+        if (messages != null) {
+            messages.finish(newest);
+        }
         if (queue != null) {
             queue.finish(newest);
         }

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A subscriber to the event {@code expired} of the leader bucket, which all lanes reach at once (L8). A leader that
@@ -53,7 +54,7 @@ public final class ExpirySubscriber implements Audience {
     }
 
     @Override
-    public void hear(int bucket, List<Notice> notices) {
+    public void hear(int bucket, List<Notice> notices, Notice.@Nullable Cause cause) {
         for (Notice notice : notices) {
             if (notice instanceof Notice.Event event && event.group() == 'x') {
                 events.merge(event.key(), 1, Integer::sum);

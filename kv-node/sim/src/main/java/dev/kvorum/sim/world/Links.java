@@ -79,7 +79,13 @@ final class Links {
         if (welcomes(shown)) {
             open(connection.accepter, connection);
         }
-        dialler.node.later(world.network().delayUs(), () -> dialler.node.links().established(connection));
+        long delayUs = world.network().delayUs();
+        if (world.witness().hasPublishers()) {
+            // Other runs lose a frame that overtakes the greeting. TCP does not, and brokers rely on that.
+            dialler.lastArrivalUs =
+                    Math.max(dialler.lastArrivalUs, world.schedule().nowUs() + delayUs);
+        }
+        dialler.node.later(delayUs, () -> dialler.node.links().established(connection));
     }
 
     private boolean welcomes(Greeting shown) {

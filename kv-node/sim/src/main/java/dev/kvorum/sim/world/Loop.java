@@ -12,6 +12,7 @@ import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.NodeInput;
+import dev.kvorum.core.node.lane.ClockSender;
 import dev.kvorum.core.node.lane.LaneLoop;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.node.lane.Lanes;
@@ -20,6 +21,8 @@ import dev.kvorum.core.node.link.FrameReader;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.overload.BackgroundScheduler;
 import dev.kvorum.core.overload.ClientMeter;
+import dev.kvorum.core.pubsub.BrokerInput;
+import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
@@ -60,6 +63,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private final ClientMeter meter;
     private final FrameWriter[] frames;
     private final BitSet unsent = new BitSet();
+    private final ClockSender clocks = new ClockSender(this::addForBroker);
     private final long begunMs;
     private final TreeMap<Long, Consumer<WatchMessage.Answer>> askers = new TreeMap<>();
     private long lastAskerId;
@@ -166,6 +170,12 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     void step(ReplicationInput input) {
+        if (number == 0) {
+            node.broker().onLoopInput(input);
+        }
+        if (input instanceof ReplicationInput.LinkOpened(NodeId peer)) {
+            clocks.forget(peer);
+        }
         switch (input) {
             case ReplicationInput.RingChanged ignored -> becomeHomeOfChanged(node.decided());
             case ReplicationInput.Received(var from, ReplicationMessage message) -> {
@@ -429,8 +439,19 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         }
     }
 
+    void sendForBroker(NodeId to, BrokerMessage message) {
+        addForBroker(to, message);
+        flush();
+    }
+
+    private boolean addForBroker(NodeId to, BrokerMessage message) {
+        addToFrame(world.indexOf(to), to, new ReplicationMessage.ForBroker(message.encode()));
+        return true;
+    }
+
     private void addToFrame(int peer, NodeId to, ReplicationMessage message) {
         if (node.links().reaches(peer, to)) {
+            clocks.before(to, message, node.broker().clock(), node.broker());
             world.costs().onSent(node.index(), Costs.Part.LANES, 1, 0);
             frames[peer].add(message);
             unsent.set(peer);
@@ -446,7 +467,13 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     }
 
     void receive(NodeId from, FrameReader reader) {
-        reader.drain(node.nowMs(), message -> step(new ReplicationInput.Received(from, message)));
+        reader.drain(node.nowMs(), message -> {
+            if (message instanceof ReplicationMessage.ForBroker(byte[] encoded)) {
+                node.broker().step(new BrokerInput.Received(from, BrokerMessage.decode(encoded)));
+            } else {
+                step(new ReplicationInput.Received(from, message));
+            }
+        });
     }
 
     /** Lets a quarter of a loop's programs wait for up to 5 ms, as if its turn were spent. */

@@ -56,6 +56,7 @@ public final class Node implements Victim {
     private Links links;
     private @Nullable Streams streams;
     private @Nullable Gossiper gossiper;
+    private @Nullable BrokerShell broker;
     private StandingShell shell;
     private boolean serving;
     private long pausedUs;
@@ -184,6 +185,11 @@ public final class Node implements Victim {
         return world;
     }
 
+    /** The broker of the process that serves. */
+    public BrokerShell broker() {
+        return Objects.requireNonNull(broker);
+    }
+
     Links links() {
         return links;
     }
@@ -307,6 +313,7 @@ public final class Node implements Victim {
         decided = first;
         place = Objects.requireNonNull(first.ring().node(authority().volume().node()));
         serving = true;
+        broker = new BrokerShell(this);
 
         var background = new BackgroundScheduler(BackgroundScheduler.DEFAULT_MIN_PER_MILLE);
         for (int number = 0; number < lanes.loops(); number++) {
@@ -344,7 +351,7 @@ public final class Node implements Victim {
         SplittableRandom luck =
                 has(ShellFlaw.ACTOR_SURVIVES_RESTART) ? new SplittableRandom(firstLuck + lane) : dice.splitSource();
         var machine = new LaneMachine(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck);
-        machine.speakTo(world.witness().audience());
+        machine.speakTo(broker());
         machine.runScriptsBy(_ -> ChainScript.SCRIPTS);
         machine.restore(disk.notes.restored());
         return machine;

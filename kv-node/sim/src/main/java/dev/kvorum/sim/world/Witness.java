@@ -65,6 +65,11 @@ public interface Witness {
     /** Called when a leader replaces an object before it has proposed it, so that no journal will show it. */
     default void onReplacedInRound(Key key, KvObject object) {}
 
+    /** Whether clients of this run publish through the nodes' brokers. */
+    default boolean hasPublishers() {
+        return false;
+    }
+
     /** The subscribers of the cluster, for a lane that starts. */
     default Audience audience() {
         return Audience.NOBODY;

@@ -77,6 +77,7 @@ public record WorldSettings(
         WATCH,
         EXPIRY,
         GROUPS,
+        MESSAGES,
         TRANSACTIONS,
         BUSY,
         OTHER
