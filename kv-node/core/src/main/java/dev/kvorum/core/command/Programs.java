@@ -10,6 +10,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.BucketTraits;
@@ -102,7 +103,9 @@ public final class Programs {
     public static Run run(
             ClientRequest request, Function<Key, @Nullable KvObject> loaded, Times times, Host host, Effort effort) {
         try {
-            return runWithin(request, loaded, times, host, effort);
+            Run run = runWithin(request, loaded, times, host, effort);
+            Failed refusal = run instanceof Done done ? ReplyLimit.refusal(request, done.reply()) : null;
+            return refusal == null ? run : unchanged(refusal);
         } catch (LimitPassed | ProgramAborted | UncheckedIOException ending) {
             return unchanged(effort.replyTo(ending));
         }

@@ -43,7 +43,7 @@ public record Journal(
      */
     public record Sender(long session, int keepMs, long unknownUpTo, List<Completion> completions) {}
 
-    /** The write with this ticket number has taken effect, with this encoded reply. */
+    /** The write with this ticket number has taken effect, with this encoded reply; empty if it is stored apart. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     public record Completion(long number, byte[] reply) {}
 

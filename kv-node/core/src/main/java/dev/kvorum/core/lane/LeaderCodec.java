@@ -47,6 +47,7 @@ final class LeaderCodec {
     private static final int PROPOSE_PART = 72;
     private static final int LAGGING = 73;
     private static final int PROLONGED = 74;
+    private static final int RELEASE_WITH_OPEN = 69;
 
     private LeaderCodec() {}
 
@@ -72,8 +73,7 @@ final class LeaderCodec {
                 term.write(out.putLong(session).putShort(slot));
             }
             case Verdict verdict -> writeVerdict(verdict, out.putByte(VERDICT).putLong(verdict.id()));
-            case Release(long id, long session, SlotRange slots) ->
-                slots.write(out.putByte(RELEASE).putLong(id).putLong(session));
+            case Release release -> writeRelease(release, out);
             case Accepted(long id, int shard, Term term, long round) ->
                 term.write(begin(ACCEPTED, id, shard, out)).putVar(round);
             case Outbid(long id, int shard, Term promised) -> promised.write(begin(OUTBID, id, shard, out));
@@ -110,6 +110,8 @@ final class LeaderCodec {
             case VERDICT ->
                 new Verdict(id, NodeId.read(in), Term.read(in), in.getByte() == 0 ? null : RequestCodec.readReply(in));
             case RELEASE -> new Release(id, in.getLong(), SlotRange.read(in));
+            case RELEASE_WITH_OPEN ->
+                new Release(id, in.getLong(), SlotRange.read(in), RepairCodec.readList(in, 1, () -> id - in.getVar()));
             case ACCEPTED -> new Accepted(id, in.getShort(), Term.read(in), in.getVar());
             case OUTBID -> new Outbid(id, in.getShort(), Term.read(in));
             case CONFIRM -> new Confirm(id, readTerms(in));
@@ -139,6 +141,15 @@ final class LeaderCodec {
         verdict.term().write(out).putByte(reply == null ? 0 : 1);
         if (reply != null) {
             RequestCodec.write(reply, out);
+        }
+    }
+
+    private static void writeRelease(Release release, WireWriter out) {
+        out.putByte(release.open().isEmpty() ? RELEASE : RELEASE_WITH_OPEN);
+        release.slots().write(out.putLong(release.id()).putLong(release.session()));
+        if (!release.open().isEmpty()) {
+            out.putVar(release.open().size());
+            release.open().forEach(number -> out.putVar(release.id() - number));
         }
     }
 

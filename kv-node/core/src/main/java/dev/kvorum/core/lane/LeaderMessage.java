@@ -103,8 +103,17 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
      */
     record Prolonged(long id, int totalMs) implements LeaderMessage {}
 
-    /** The sender will not ask about its writes to these slots that have ticket numbers below {@code id}. */
-    record Release(long id, long session, SlotRange slots) implements LeaderMessage {}
+    /**
+     * The sender will not ask about its writes to these slots that have ticket numbers below {@code id}.
+     *
+     * @param open the exceptions, in rising order. They need feature level 18
+     */
+    record Release(long id, long session, SlotRange slots, List<Long> open) implements LeaderMessage {
+
+        public Release(long id, long session, SlotRange slots) {
+            this(id, session, slots, List.of());
+        }
+    }
 
     /**
      * Goes with a write that is forwarded to a leader, so that its sender can learn the outcome from a later one.

@@ -51,6 +51,7 @@ public final class ReplicationCodec {
     private static final int YIELD = 13;
     private static final int YIELDED = 14;
     private static final int FORWARD_WITH_TICKET = 64;
+    private static final int FORWARDED_WITH_ROOM = 68;
 
     /**
      * The length of an unused list of nodes at the end of a {@code Yielded} message. The empty list is written only
@@ -63,7 +64,9 @@ public final class ReplicationCodec {
     public static void write(ReplicationMessage message, WireWriter out) {
         switch (message) {
             case Forward forward -> writeForward(forward, out);
-            case Forwarded forwarded -> RequestCodec.write(forwarded.reply(), begin(FORWARDED, message, out));
+            case Forwarded forwarded ->
+                RequestCodec.write(
+                        forwarded.reply(), begin(forwarded.hasRoom() ? FORWARDED_WITH_ROOM : FORWARDED, message, out));
             case WriteReplica write -> writeReplica(write, begin(WRITE_REPLICA, message, out));
             case WriteAck ack -> begin(WRITE_ACK, message, out).putVar(ack.epoch());
             case ReadReplica read -> writeRead(read, begin(READ_REPLICA, message, out));
@@ -127,7 +130,7 @@ public final class ReplicationCodec {
         long id = in.getLong();
         return switch (kind) {
             case FORWARD, FORWARD_WITH_TICKET -> readForward(kind, id, in);
-            case FORWARDED -> new Forwarded(id, RequestCodec.readReply(in));
+            case FORWARDED, FORWARDED_WITH_ROOM -> new Forwarded(id, RequestCodec.readReply(in), kind != FORWARDED);
             case WRITE_REPLICA -> readWriteReplica(id, in);
             case WRITE_ACK -> new WriteAck(id, in.getVar());
             case READ_REPLICA -> readReadReplica(id, in);

@@ -115,8 +115,22 @@ public sealed interface ReplicationMessage {
      */
     record Yielded(long id, int shard) implements ReplicationMessage {}
 
-    /** Answer to {@link Forward}: the reply for the client. */
-    record Forwarded(long id, ClientReply reply) implements ReplicationMessage {}
+    /**
+     * Answer to {@link Forward}: the reply for the client.
+     *
+     * @param hasRoom whether the request has named its {@link ClientRequest#replyBytes}
+     */
+    record Forwarded(long id, ClientReply reply, boolean hasRoom) implements ReplicationMessage {
+
+        public Forwarded(long id, ClientReply reply) {
+            this(id, reply, false);
+        }
+
+        /** Whether it is a write's reply whose size was bounded before the write, so that no queue may drop it. */
+        public boolean mustArrive() {
+            return hasRoom || (reply instanceof ClientReply.Written it && it.before() == null && it.heapBytes() == 0);
+        }
+    }
 
     /** Asks a replica to merge this object into its own, and to acknowledge once the result is durable. */
     record WriteReplica(long id, long epoch, Key key, KvObject object, Durability durability, int remainingMs)

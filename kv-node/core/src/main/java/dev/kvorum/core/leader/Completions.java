@@ -6,17 +6,20 @@ import dev.kvorum.core.lane.LeaderMessage.Inquiry;
 import dev.kvorum.core.lane.LeaderMessage.Release;
 import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.LeaderMessage.Verdict;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.RequestCodec;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,11 +33,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class Completions {
 
-    /** Beyond these sizes a write leaves no record. It never waits for room, which only a dead sender might free. */
+    /** Below feature level 18, a write with a larger reply leaves no record. */
     private static final int MAX_REPLY_BYTES = 64 << 10;
 
+    /** Beyond these sizes a write waits, or below that level leaves no record. */
     private static final int MAX_SHARD_BYTES = 1 << 20;
+
     private static final int MAX_LANE_BYTES = 2 << 20;
+
+    /** Each sender may always have so much, because the rest may belong to a dead one. */
+    private static final int LEAST_SENDER_BYTES = 16 << 10;
+
+    private static final byte[] APART = new byte[0];
 
     /** About the heap for a record without its reply. */
     private static final int RECORD_BYTES = 48;
@@ -44,13 +54,21 @@ final class Completions {
 
     private static final class Sender {
         final ArrayDeque<Completion> completions = new ArrayDeque<>();
+        final long session;
         long unknownUpTo;
         long keptUntilMs;
+        long bytes;
+
+        Sender(long session) {
+            this.session = session;
+        }
 
         boolean isEmpty() {
             return completions.isEmpty() && unknownUpTo == 0;
         }
     }
+
+    final LargeReplies large;
 
     private final Leader leader;
     private final Map<Long, Sender> bySession = new LinkedHashMap<>();
@@ -61,9 +79,11 @@ final class Completions {
     private List<Journal.Sender> decided = List.of();
     private Achieved achieved = Achieved.NOTHING;
     private long bytes;
+    private boolean isRoomAwaited;
 
     Completions(Leader leader) {
         this.leader = leader;
+        this.large = new LargeReplies(leader);
     }
 
     boolean isEmpty() {
@@ -78,8 +98,13 @@ final class Completions {
         for (Journal.Sender adopted : journal.senders()) {
             Sender sender = sender(adopted.session(), adopted.keepMs());
             sender.unknownUpTo = adopted.unknownUpTo();
-            adopted.completions().forEach(completion -> keep(sender, completion));
+            for (Completion completion : adopted.completions()) {
+                if (completion.reply().length > 0 || large.claim(sender.session, completion.number())) {
+                    keep(sender, completion);
+                }
+            }
         }
+        large.dropUnclaimed();
     }
 
     /** Rule 15. */
@@ -88,13 +113,36 @@ final class Completions {
                 && (revoked.isEmpty() || ticket.number() > revoked.getOrDefault(ticket.session(), 0L));
     }
 
+    /** Rule 28. If this returns false the write must wait, and the leader resumes when there may be room. */
+    boolean hasRoomFor(LeaderRequest job, ClientReply reply) {
+        if (job.ticket == null || !leader.here.table().has(Feature.REPLY_ROOM)) {
+            return true;
+        }
+        long session = job.ticket.session();
+        Sender sender = isFull() ? bySession.get(session) : null;
+        boolean fits = isLarge(reply) ? large.hasRoomFor(session) : sender == null || sender.bytes < LEAST_SENDER_BYTES;
+        isRoomAwaited |= !fits;
+        return fits;
+    }
+
+    private boolean isFull() {
+        return bytes > MAX_SHARD_BYTES || leader.shared.completionBytes > MAX_LANE_BYTES;
+    }
+
+    private boolean isLarge(ClientReply reply) {
+        return LargeReplies.sizeOf(reply) > leader.here.charges.memory().inlineReplyBytes();
+    }
+
     /** Rule 16: puts the reply into the next round, and returns its number. */
-    long add(Ticket ticket, ClientReply reply, int prolongedMs) {
-        long waitMs = (long) ticket.waitMs() + prolongedMs;
+    long add(Leading.Forwardable call, Ticket ticket, ClientReply reply) {
+        long waitMs = (long) ticket.waitMs() + call.prolongedMs();
         Sender sender = sender(ticket.session(), waitMs + waitMs / 8 + MARGIN_MS);
         byte[] encoded = encodeIfFits(reply);
         if (encoded == null) {
             sender.unknownUpTo = Math.max(sender.unknownUpTo, ticket.number());
+        } else if (isLarge(reply) && leader.here.table().has(Feature.REPLY_ROOM)) {
+            large.add(call, ticket, encoded);
+            keep(sender, new Completion(ticket.number(), APART));
         } else {
             keep(sender, new Completion(ticket.number(), encoded));
         }
@@ -102,25 +150,25 @@ final class Completions {
     }
 
     private byte @Nullable [] encodeIfFits(ClientReply reply) {
-        // A reply of many short elements takes far more heap than bytes.
-        if (bytes > MAX_SHARD_BYTES
-                || leader.shared.completionBytes > MAX_LANE_BYTES
-                || reply.heapBytes() > 16L * MAX_REPLY_BYTES) {
+        boolean hasWaited = leader.here.table().has(Feature.REPLY_ROOM);
+        long sizeBytes = LargeReplies.sizeOf(reply);
+        if (hasWaited ? sizeBytes > LargeReplies.MAX_BYTES : isFull() || sizeBytes > 8L * MAX_REPLY_BYTES) {
             return null;
         }
-        WireWriter out = new WireWriter(96);
+        WireWriter out = new WireWriter((int) (sizeBytes + sizeBytes / 64) + 32);
         RequestCodec.write(reply, out);
-        return out.size() > MAX_REPLY_BYTES ? null : out.toBytes();
+        return !hasWaited && out.size() > MAX_REPLY_BYTES ? null : out.toBytes();
     }
 
     private Sender sender(long session, long keepMs) {
-        Sender sender = bySession.computeIfAbsent(session, _ -> new Sender());
+        Sender sender = bySession.computeIfAbsent(session, Sender::new);
         sender.keptUntilMs = Math.max(sender.keptUntilMs, leader.here.nowMs() + keepMs);
         return sender;
     }
 
     private void keep(Sender sender, Completion completion) {
         sender.completions.add(completion);
+        sender.bytes += RECORD_BYTES + completion.reply().length;
         count(RECORD_BYTES + completion.reply().length);
     }
 
@@ -129,14 +177,46 @@ final class Completions {
         Sender sender = bySession.get(release.session());
         SlotRange slots = release.slots();
         if (sender != null && slots.first() <= leader.slots.first() && slots.end() >= leader.slots.end()) {
-            dropBelow(sender, release.id());
+            if (release.open().isEmpty()) {
+                dropBelow(sender, release.id());
+            } else {
+                dropAnswered(sender, release);
+            }
+            resumeWrites();
+        }
+    }
+
+    /** Rule 29. */
+    private void dropAnswered(Sender sender, Release release) {
+        for (int left = sender.completions.size(); left > 0; left--) {
+            Completion each = sender.completions.remove();
+            if (each.number() >= release.id() || Collections.binarySearch(release.open(), each.number()) >= 0) {
+                sender.completions.add(each);
+            } else {
+                drop(sender, each);
+            }
+        }
+    }
+
+    private void drop(Sender sender, Completion completion) {
+        sender.bytes -= RECORD_BYTES + completion.reply().length;
+        count(-RECORD_BYTES - completion.reply().length);
+        if (completion.reply().length == 0) {
+            large.drop(sender.session, completion.number());
+        }
+    }
+
+    private void resumeWrites() {
+        if (isRoomAwaited) {
+            isRoomAwaited = false;
+            leader.becomeDue();
         }
     }
 
     /** Writes run nearly in the order of their numbers. One that was overtaken is dropped with a later release. */
     private void dropBelow(Sender sender, long number) {
         while (!sender.completions.isEmpty() && sender.completions.element().number() < number) {
-            count(-RECORD_BYTES - sender.completions.remove().reply().length);
+            drop(sender, sender.completions.remove());
         }
         if (sender.unknownUpTo < number) {
             sender.unknownUpTo = 0;
@@ -174,9 +254,12 @@ final class Completions {
         for (Journal.Sender sender : decided) {
             Completion found = sender.session() == inquiry.session() ? find(sender.completions(), inquiry) : null;
             if (found != null) {
-                return answer(
-                        inquiry,
-                        RequestCodec.readReply(new WireReader(found.reply())).with(achieved));
+                byte[] reply = found.reply().length > 0 ? found.reply() : large.show(inquiry.session(), inquiry.id());
+                return reply == null
+                        ? null
+                        : answer(
+                                inquiry,
+                                RequestCodec.readReply(new WireReader(reply)).with(achieved));
             }
         }
         boolean isOfThisTerm = inquiry.term().equals(leader.term);
@@ -207,13 +290,15 @@ final class Completions {
     private Failed unknown() {
         return Failed.unknown(
                 ErrorCode.QUORUM_UNAVAILABLE,
-                "the leader of shard " + leader.shard + " is gone, and had no room to keep the reply");
+                "the leader of shard " + leader.shard + " is gone, and could not keep the reply");
     }
 
     void onTick() {
+        resumeWrites();
         if (bySession.isEmpty()) {
             return;
         }
+        large.onTick();
         for (var each = bySession.values().iterator(); each.hasNext(); ) {
             Sender sender = each.next();
             if (sender.isEmpty() || sender.keptUntilMs < leader.here.nowMs()) {
@@ -225,5 +310,6 @@ final class Completions {
 
     void end() {
         count(-bytes);
+        large.end();
     }
 }

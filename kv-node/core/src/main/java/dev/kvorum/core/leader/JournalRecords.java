@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The intents and decisions in one leader's journal. They are hidden keys that are never published. Each keeps its
+ * The intents, decisions and large replies in one leader's journal. They are hidden keys that are never published. Each keeps its
  * round in the journal (rule 19), so one that lasts is proposed again, to let the rounds in between leave.
  */
 public final class JournalRecords {
@@ -24,6 +24,8 @@ public final class JournalRecords {
     public static final int INTENT = 1;
 
     static final int DECISION = 2;
+
+    public static final int REPLY = 3;
 
     /** Pages have shorter names, and receipts longer ones. */
     private static final int NAME_BYTES = 16;
@@ -53,11 +55,13 @@ public final class JournalRecords {
 
     /** The name is the kind in one byte, the lower seven bytes of the attempt's number, and its session. */
     static Key key(int kind, Key inSlot, AttemptId attempt) {
-        long first = ((long) kind << 56) | ((attempt.number() << 8) >>> 8);
-        return inSlot.hidden(new WireWriter(NAME_BYTES)
-                .putLong(first)
-                .putLong(attempt.session())
-                .toBytes());
+        return key(kind, inSlot, attempt.session(), attempt.number());
+    }
+
+    static Key key(int kind, Key inSlot, long session, long number) {
+        long first = ((long) kind << 56) | ((number << 8) >>> 8);
+        return inSlot.hidden(
+                new WireWriter(NAME_BYTES).putLong(first).putLong(session).toBytes());
     }
 
     /** A deletion has done its work once the journal is whole. */
@@ -69,6 +73,8 @@ public final class JournalRecords {
         add(stored);
         if (stored.key().bytes()[0] == INTENT) {
             leader.participant.adopt(Intent.read(new WireReader(value.value())));
+        } else if (stored.key().bytes()[0] == REPLY) {
+            leader.completions.large.adopt(stored.key(), value.value());
         } else {
             leader.decisions.adopt(stored.key(), new WireReader(value.value()));
         }
@@ -80,8 +86,16 @@ public final class JournalRecords {
     }
 
     private void add(StoredObject stored) {
-        leader.rounds.room.countRecords(Rounds.sizeOf(stored));
+        count(stored, Rounds.sizeOf(stored));
         propose(stored);
+    }
+
+    private void count(StoredObject stored, long moreBytes) {
+        if (stored.key().bytes()[0] == REPLY) {
+            leader.rounds.room.countReplies(moreBytes);
+        } else {
+            leader.rounds.room.countRecords(moreBytes);
+        }
     }
 
     private void propose(StoredObject stored) {
@@ -102,7 +116,7 @@ public final class JournalRecords {
 
     private StoredObject remove(Key key) {
         StoredObject stored = Objects.requireNonNull(live.remove(key)).stored;
-        leader.rounds.room.countRecords(-Rounds.sizeOf(stored));
+        count(stored, -Rounds.sizeOf(stored));
         return stored;
     }
 
@@ -139,7 +153,7 @@ public final class JournalRecords {
             return;
         }
         JournalRoom room = leader.rounds.room;
-        boolean retainsMuch = room.journalBytes() > 2 * room.recordBytes() + MAX_RETAINED_BYTES;
+        boolean retainsMuch = room.journalBytes() > 2 * (room.recordBytes() + room.replyBytes()) + MAX_RETAINED_BYTES;
         long upTo = retainsMuch ? leader.rounds.decided() : leader.publishing.awaitedRound();
         Live oldest = live.firstEntry().getValue();
         while (oldest.round <= upTo && leader.here.nowMs() - oldest.sinceMs >= RENEW_AFTER_MS) {

@@ -28,6 +28,7 @@ final class JournalRoom {
     private long heldBytes;
     private long journalBytes;
     private long recordBytes;
+    private long replyBytes;
 
     /** @param lane null for the room of the lane itself */
     JournalRoom(LaneState here, @Nullable JournalRoom lane) {
@@ -52,7 +53,7 @@ final class JournalRoom {
         }
     }
 
-    /** The size of the {@link JournalRecords}, which the other counts include. */
+    /** The size of the intents and decisions, which the other counts include. */
     long recordBytes() {
         return recordBytes;
     }
@@ -61,6 +62,18 @@ final class JournalRoom {
         recordBytes += moreBytes;
         if (lane != null) {
             lane.countRecords(moreBytes);
+        }
+    }
+
+    /** The same for the {@link LargeReplies}, which have limits of their own. */
+    long replyBytes() {
+        return replyBytes;
+    }
+
+    void countReplies(long moreBytes) {
+        replyBytes += moreBytes;
+        if (lane != null) {
+            lane.countReplies(moreBytes);
         }
     }
 
@@ -75,7 +88,7 @@ final class JournalRoom {
 
     /** Records and the rounds that they retain come on top, because only a further write can end them. */
     boolean hasRoom() {
-        long leastBytes = (lane == null ? LANE_BYTES : SHARD_BYTES) + 2 * recordBytes;
+        long leastBytes = (lane == null ? LANE_BYTES : SHARD_BYTES) + 2 * (recordBytes + replyBytes);
         boolean fits = here.table().has(Feature.PARTIAL_ROUNDS)
                 ? heldBytes <= leastBytes + pageBytes() && journalBytes <= leastBytes + patchBytes()
                 : heldBytes <= leastBytes;

@@ -14,6 +14,7 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.lane.state.Claim;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -21,6 +22,7 @@ import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -32,6 +34,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,6 +45,9 @@ import org.jspecify.annotations.Nullable;
 final class Leader {
     /** A read by rank in a busy queue could need yet another page in each run, unless it takes the lock. */
     private static final int MAX_RERUNS = 16;
+
+    /** The time that a large reply gets for its round and its way, because a timeout would now lose it. */
+    private static final int LARGE_REPLY_MS = 6_000;
 
     final Shared shared;
     final LaneState here;
@@ -72,6 +78,9 @@ final class Leader {
 
     /** The requests that wait for the term to start, or for room in the journal. */
     private final ArrayDeque<LeaderRequest> queued = new ArrayDeque<>();
+
+    /** The writes that wait for room for their completion records. They do not hold up those of other senders. */
+    private final ArrayDeque<LeaderRequest> unrecorded = new ArrayDeque<>(0);
 
     /** The requests that have run, and wait for a round. */
     private final ArrayDeque<LeaderRequest> undecided = new ArrayDeque<>();
@@ -290,6 +299,10 @@ final class Leader {
                 queued.add(job);
                 return;
             }
+            if (!completions.hasRoomFor(job, done.reply())) {
+                unrecorded.add(job);
+                return;
+            }
             job.expired = here.audience.wantsEvents() ? ExpiryEvents.of(done, before, revision) : List.of();
             journal(job, done, _ -> KvObject.ABSENT);
         }
@@ -334,8 +347,11 @@ final class Leader {
 
     /** Answers a request when the next round, which has its changes, is decided. */
     void complete(LeaderRequest job, ClientReply reply) {
+        if (reply.heapBytes() > NodeMemory.SMALL_BYTES && here.table().has(Feature.REPLY_ROOM)) {
+            job.call.prolong(LARGE_REPLY_MS);
+        }
         if (job.ticket != null) {
-            job.round = completions.add(job.ticket, reply, job.call.prolongedMs());
+            job.round = completions.add((Leading.Forwardable) job.call, job.ticket, reply);
         }
         job.writes = true;
         job.call.onJournaled();
@@ -434,6 +450,7 @@ final class Leader {
             convoys.resume();
             runQueued();
             longRuns.resume();
+            runUnrecorded();
             locks.resume();
             publishing.beginMore();
             adopted.loadMore();
@@ -451,6 +468,18 @@ final class Leader {
             job.refuseIfLate(here.nowMs());
             run(job);
             dequeued = deferred.contains(job) ? job : null;
+        }
+    }
+
+    private void runUnrecorded() {
+        for (int left = unrecorded.size(); left > 0; left--) {
+            LeaderRequest job = unrecorded.remove();
+            job.refuseIfLate(here.nowMs());
+            if (job.isAnswered() || completions.hasRoomFor(job, Objects.requireNonNull(job.reply))) {
+                run(job);
+            } else {
+                unrecorded.add(job);
+            }
         }
     }
 
@@ -496,6 +525,7 @@ final class Leader {
         participant.onTermEnded();
         locks.end();
         queued.forEach(job -> job.call.routeAnew());
+        unrecorded.forEach(job -> job.call.routeAnew());
         deferred.forEach(job -> job.call.routeAnew());
         deferred.clear();
         keys.end();

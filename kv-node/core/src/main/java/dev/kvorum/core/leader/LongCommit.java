@@ -73,7 +73,10 @@ final class LongCommit {
         }
         boolean needsRound = Leader.needsRound(job, done);
         if (needsRound
-                && !(leader.hasDiskFor(job, done, () -> run.shrinks) && stage() && leader.rounds.room.hasRoom())) {
+                && !(leader.hasDiskFor(job, done, () -> run.shrinks)
+                        && stage()
+                        && leader.rounds.room.hasRoom()
+                        && leader.completions.hasRoomFor(job, done.reply()))) {
             return false;
         }
         job.call.prolong(

@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
@@ -35,6 +36,9 @@ final class LongRuns {
     private static final int LONG_MS = 100;
 
     static final int LEAST_LEFT_MS = 1_500;
+    /** Joined commands that need more memory run one by one. */
+    private static final int MAX_JOINED_BYTES = 8 << 20;
+
     private static final int CATCH_UP_MS = 5_000;
     private static final int MEMORY_WAIT_MS = 4_000;
     static final int MAX_WAIT_MS = 15_000;
@@ -220,7 +224,9 @@ final class LongRuns {
         EnumSet<LongRun.Need> needs = EnumSet.noneOf(LongRun.Need.class);
         if (leader.keys.isCaughtUp(job.call.request().key().slot())) {
             needs.add(LongRun.Need.READ_STORE);
-            if (here.table().has(Feature.SPILLING) && here.table().has(Feature.LONG_PROGRAMS)) {
+            if (here.table().has(Feature.SPILLING)
+                    && here.table().has(Feature.LONG_PROGRAMS)
+                    && !job.call.request().isJoinedWrite()) {
                 needs.add(LongRun.Need.SPILL);
             }
         }
@@ -251,6 +257,10 @@ final class LongRuns {
             lock.run = null;
             job.effort = run.effort;
             leader.keys.load(job, missing);
+        } else if (run.effort.lacksMemory()
+                && job.call.request().isJoinedWrite()
+                && run.memoryBytes >= MAX_JOINED_BYTES) {
+            job.call.answer(ReplyLimit.TOO_LARGE_TO_JOIN);
         } else if (run.effort.lacksMemory() && run.memoryBytes < maxMemoryBytes()) {
             lock.run = null;
             lock.memoryBytes = Math.min(maxMemoryBytes(), Math.max(4 * run.memoryBytes, run.wantedBytes));

@@ -283,6 +283,7 @@ final class Rounds {
     void end() {
         room.count(-room.heldBytes(), 0);
         room.countRecords(-room.recordBytes());
+        room.countReplies(-room.replyBytes());
         retained.forEach(this::uncount);
         inFlight.forEach(this::uncount);
         uncount(next);

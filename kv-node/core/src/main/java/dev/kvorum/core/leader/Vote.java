@@ -5,6 +5,7 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Changes;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.DiskUse;
+import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.request.TransactionAnswer.Done;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
 import dev.kvorum.core.ring.Key;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The end of an attempt: it asks all participants to prepare, and commits if they have (rules T3 to T5 and T13). */
@@ -48,6 +50,14 @@ final class Vote {
     }
 
     void begin() {
+        long replyBytes = run.results.stream()
+                .mapToLong(result -> LargeReplies.sizeOf(result.reply()))
+                .sum();
+        if (needsRound && convoy.members.size() > 1 && replyBytes > LargeReplies.MAX_SENDER_BYTES) {
+            // Their completion records would share one round, so each goes alone.
+            convoy.fail(ReplyLimit.TOO_LARGE_TO_JOIN);
+            return;
+        }
         LockedKeys.Part ownPart = attempt.keys.parts.get(leader.shard);
         if (Changes.sizeBytes(own) > Preparation.MAX_JOURNAL_BYTES) {
             prepared.putAll(own);
@@ -105,11 +115,17 @@ final class Vote {
             convoy.pause(Attempt.CLOSED);
         } else if (!own.isEmpty() && !leader.hasDisk(run.use)) {
             convoy.fail(leader.storageFull());
-        } else if (leader.rounds.room.hasRoom() && leader.adopted.isEmpty()) {
+        } else if (leader.rounds.room.hasRoom() && leader.adopted.isEmpty() && hasRoomForReplies()) {
             commit();
         } else {
             leader.convoys.awaitRoom(this);
         }
+    }
+
+    private boolean hasRoomForReplies() {
+        return IntStream.range(0, convoy.members.size())
+                .allMatch(at -> leader.completions.hasRoomFor(
+                        convoy.members.get(at), run.results.get(at).reply()));
     }
 
     /** Rule T4. */

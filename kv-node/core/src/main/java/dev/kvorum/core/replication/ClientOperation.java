@@ -47,7 +47,7 @@ abstract sealed class ClientOperation permits WriteOperation, ReadOperation, For
         int totalMs = here.charges.prolong(origin, moreMs);
         if (origin instanceof Origin.Peer peer) {
             here.send(peer.node(), new LeaderMessage.Prolonged(peer.id(), totalMs));
-        } else if (origin instanceof Origin.Door(long requestId)) {
+        } else if (origin instanceof Origin.Door(long requestId, boolean _)) {
             here.emit(new ReplicationEffect.Prolonged(requestId, moreMs));
         }
     }

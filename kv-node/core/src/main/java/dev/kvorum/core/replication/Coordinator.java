@@ -90,7 +90,7 @@ public final class Coordinator implements Settling.Requests {
     }
 
     public void onSubmit(long requestId, ClientRequest request) {
-        requests.take(new Origin.Door(requestId), request);
+        requests.take(new Origin.Door(requestId, request.replyBytes() > 0), request);
     }
 
     /** Carries out a request of the node itself like a client's. The sink may be called before this returns. */
@@ -123,7 +123,9 @@ public final class Coordinator implements Settling.Requests {
         } else if (request.timeoutMs() <= 0) {
             replica.refuse(from, forward.id(), Reason.EXPIRED);
         } else {
-            takeForwarded(new Origin.Peer(from, forward.id(), forward.detour(), forward.ticket()), request);
+            takeForwarded(
+                    new Origin.Peer(from, forward.id(), forward.detour(), forward.ticket(), request.replyBytes() > 0),
+                    request);
         }
     }
 

@@ -20,6 +20,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.ReplayWindow;
@@ -400,6 +401,9 @@ final class Forwards {
         if (left.connection() != 0 && !here.table().has(Feature.FAIR_TURNS)) {
             left = left.from(0);
         }
+        if (!here.table().has(Feature.REPLY_ROOM)) {
+            left = left.withoutReplyLimit();
+        }
         long number = numbers.merge(forward.target, 1L, Long::sum);
         here.links.watch(forward.target);
         here.send(
@@ -408,6 +412,9 @@ final class Forwards {
 
     private void end(ForwardOperation forward, ClientReply reply) {
         operations.remove(forward.id);
+        if (forward.ticket != null && here.table().has(Feature.REPLY_ROOM)) {
+            tickets.onAnswered(forward, ReplyLimit.bytesOf(reply));
+        }
         forward.answer(here, reply);
     }
 }

@@ -13,6 +13,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Feature;
@@ -79,6 +80,7 @@ final class Mutations {
         }
         write.judgedByMs = here.wallMs();
         Result result = write.request.id() == null && !Receipts.areIn(write.base) ? run(write) : runWithReceipts(write);
+        result = withinReplyLimit(write, result);
         if (result instanceof Result.Unchanged(ClientReply reply)
                 && write.base.siblingCount() > 0
                 && vouches(write.operation, reply)) {
@@ -90,6 +92,15 @@ final class Mutations {
         }
         Failed overLimit = result instanceof Result.Written written ? overLimit(write, written.object) : null;
         return overLimit == null ? result : new Result.Refused(overLimit);
+    }
+
+    private static Result withinReplyLimit(WriteOperation write, Result result) {
+        Failed refusal = switch (result) {
+            case Result.Written it -> ReplyLimit.refusal(write.request, it.reply);
+            case Result.Unchanged it -> ReplyLimit.refusal(write.request, it.reply);
+            case Result.Refused _ -> null;
+        };
+        return refusal == null ? result : new Result.Refused(refusal);
     }
 
     /** The former object, and the new one unless that comes from the request, which is charged where it arrives. */

@@ -15,11 +15,11 @@ import org.jspecify.annotations.Nullable;
 sealed interface Origin extends Charges.Payer {
 
     /** The answer goes to a client that is connected to this node. */
-    record Door(long requestId) implements Origin {}
+    record Door(long requestId, boolean hasRoom) implements Origin {}
 
     /** The answer goes to another node, which forwarded the request. */
     record Peer(
-            NodeId node, long id, Detour detour, @Nullable Ticket ticket) implements Origin {}
+            NodeId node, long id, Detour detour, @Nullable Ticket ticket, boolean hasRoom) implements Origin {}
 
     /** The answer goes to another part of this lane. */
     record Own(long id, Consumer<ClientReply> sink) implements Origin {}
@@ -33,8 +33,8 @@ sealed interface Origin extends Charges.Payer {
         here.charges.onAnswered(this);
         ClientReply reply = here.explanations.isIdle() ? plain : here.explanations.end(this, plain, here.ring());
         switch (this) {
-            case Door(long requestId) -> here.emit(new ReplicationEffect.Reply(requestId, reply));
-            case Peer peer -> here.send(peer.node(), new Forwarded(peer.id(), reply));
+            case Door(long requestId, boolean _) -> here.emit(new ReplicationEffect.Reply(requestId, reply));
+            case Peer peer -> here.send(peer.node(), new Forwarded(peer.id(), reply, peer.hasRoom()));
             case Own own -> own.sink().accept(reply);
         }
     }

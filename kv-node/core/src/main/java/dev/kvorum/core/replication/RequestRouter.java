@@ -200,7 +200,7 @@ final class RequestRouter {
      * node is only told where to send it.
      */
     private void goToHome(Origin origin, ClientRequest request, int shard, long deadlineMs, NodeId home) {
-        if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour, var _) && detour == Detour.NONE) {
+        if (origin instanceof Origin.Peer(NodeId node, long id, Detour detour, var _, var _) && detour == Detour.NONE) {
             here.explanations.forget(origin);
             here.charges.onAnswered(origin);
             here.send(node, new NotHome(id, home));

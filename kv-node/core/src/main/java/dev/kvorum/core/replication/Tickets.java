@@ -11,6 +11,7 @@ import dev.kvorum.core.lane.state.Claim;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Timers;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayDeque;
@@ -30,6 +31,11 @@ final class Tickets {
     /** A release gets a message of its own if no further write has carried it within this time. */
     private static final int RELEASE_AFTER_MS = 100;
 
+    /** Writes may be waiting for the room that so many bytes of replies take in the journal. */
+    private static final int RELEASE_AT_ONCE_BYTES = 128 << 10;
+
+    private static final int RELEASE_AT_TICK_BYTES = 16 << 10;
+
     private static final int FIRST_INQUIRY_MS = 20;
     private static final int LONGEST_INQUIRY_MS = 160;
 
@@ -42,6 +48,9 @@ final class Tickets {
         Term promised = Term.NONE;
         long releasedBelow;
         long releasedMs;
+
+        /** The replies that have come since the last release that named the open tickets. */
+        long answeredBytes;
     }
 
     private final LaneState here;
@@ -71,6 +80,36 @@ final class Tickets {
         issued.numbers.add(write.id);
         unreleased.set(shard);
         return new Ticket(write.id, issued.term, here.remainingMs(write.deadlineMs), release(shard, issued));
+    }
+
+    void onAnswered(ForwardOperation write, long replyBytes) {
+        int shard = here.shardOf(write.request.key());
+        Issued issued = issued(shard);
+        issued.answeredBytes += replyBytes;
+        if (issued.answeredBytes >= RELEASE_AT_ONCE_BYTES) {
+            releaseAnswered(shard, issued);
+        }
+    }
+
+    /** Rule 29. One number stays, so that the usual release follows in case this one is lost. */
+    private void releaseAnswered(int shard, Issued issued) {
+        Long last = issued.numbers.peekLast();
+        issued.numbers.removeIf(number -> operations.get(number) == null);
+        List<Long> open = issued.numbers.stream().sorted().toList();
+        if (last != null && open.isEmpty()) {
+            issued.numbers.add(last);
+        }
+        issued.answeredBytes = 0;
+        send(shard, new Release(here.nextId(), here.session(), SlotRange.of(here.ring(), shard), open));
+    }
+
+    private void send(int shard, Release release) {
+        NodeId home = here.home(shard);
+        if (here.self.equals(home)) {
+            leading.release(release);
+        } else if (home != null) {
+            here.send(home, release);
+        }
     }
 
     void onTerm(ForwardOperation write, Term term) {
@@ -134,12 +173,14 @@ final class Tickets {
             if (!issued.numbers.isEmpty() && here.nowMs() - issued.releasedMs >= RELEASE_AFTER_MS) {
                 long former = issued.releasedBelow;
                 Release release = release(shard, issued);
-                NodeId home = here.home(shard);
-                if (here.self.equals(home)) {
-                    leading.release(release);
-                } else if (home != null && release.id() > former) {
-                    here.send(home, release);
+                if (release.id() > former || here.self.equals(here.home(shard))) {
+                    send(shard, release);
+                } else if (here.table().has(Feature.REPLY_ROOM)) {
+                    releaseAnswered(shard, issued);
                 }
+            }
+            if (issued.answeredBytes >= RELEASE_AT_TICK_BYTES) {
+                releaseAnswered(shard, issued);
             }
         }
     }

@@ -93,16 +93,23 @@ public sealed interface ClientReply {
      *
      * @param outcome whether a write may have happened all the same
      * @param retryAfterMs how long to wait before another try, 0 where waiting does not help
+     * @param neededBytes the size of a reply that has exceeded {@link ClientRequest#replyBytes}; otherwise 0
      */
     record Failed(
             ErrorCode code,
             Outcome outcome,
             String detail,
             int retryAfterMs,
-            @Nullable Explanation explanation) implements ClientReply {
+            @Nullable Explanation explanation,
+            long neededBytes)
+            implements ClientReply {
 
         public Failed(ErrorCode code, Outcome outcome, String detail, int retryAfterMs) {
-            this(code, outcome, detail, retryAfterMs, null);
+            this(code, outcome, detail, retryAfterMs, null, 0);
+        }
+
+        Failed needing(long bytes) {
+            return new Failed(code, outcome, detail, retryAfterMs, explanation, bytes);
         }
 
         /** A failure after which the client can be sure that nothing was written. */
@@ -205,7 +212,7 @@ public sealed interface ClientReply {
     default ClientReply explainedBy(Explanation given) {
         Achieved explained = reached().explainedBy(given);
         return switch (this) {
-            case Failed it -> new Failed(it.code, it.outcome, it.detail, it.retryAfterMs, given);
+            case Failed it -> new Failed(it.code, it.outcome, it.detail, it.retryAfterMs, given, it.neededBytes);
             case Ran it -> new Ran(it.end, it.steps, it.failedStep, explained);
             case Value _, Written _, Answered _, ConditionFailed _, Participated _ -> with(explained);
         };

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param explain whether the client wants to know how the request was carried out
  * @param connection tells apart the connections whose programs share a home's time; 0 if it is not known
  * @param isJoined whether it is {@link #joined}
+ * @param replyBytes the largest reply for which the client's node has room ({@link ReplyLimit}); 0 for any
  */
 public record ClientRequest(
         Key key,
@@ -25,11 +26,12 @@ public record ClientRequest(
         @Nullable RequestId id,
         boolean explain,
         int connection,
-        boolean isJoined) {
+        boolean isJoined,
+        long replyBytes) {
 
     public ClientRequest(
             Key key, Operation operation, Levels levels, @Nullable Version context, long contextHlc, int timeoutMs) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0, false);
+        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0, false, 0);
     }
 
     public ClientRequest(
@@ -42,20 +44,32 @@ public record ClientRequest(
             @Nullable RequestId id,
             boolean explain,
             int connection) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, false);
+        this(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, false, 0);
     }
 
     public ClientRequest withOperation(Operation other) {
-        return new ClientRequest(key, other, levels, context, contextHlc, timeoutMs, id, explain, connection, isJoined);
+        return new ClientRequest(
+                key, other, levels, context, contextHlc, timeoutMs, id, explain, connection, isJoined, replyBytes);
     }
 
     public ClientRequest withId(@Nullable RequestId given) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection, isJoined);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                given,
+                explain,
+                connection,
+                isJoined,
+                replyBytes);
     }
 
     public ClientRequest from(int sender) {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender, isJoined);
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender, isJoined, replyBytes);
     }
 
     /**
@@ -63,18 +77,33 @@ public record ClientRequest(
      * with {@link ErrorCode#VALUE_TOO_LARGE}, so that the outcome of a write never depends on a read beside it.
      */
     public ClientRequest joined() {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, true);
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, true, replyBytes);
+    }
+
+    public boolean isJoinedWrite() {
+        return isJoined && !operation.onlyReads();
+    }
+
+    public ClientRequest withReplyBytes(long bytes) {
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, isJoined, bytes);
+    }
+
+    /** The form that nodes read below feature level 18. */
+    public ClientRequest withoutReplyLimit() {
+        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection);
     }
 
     public ClientRequest explained() {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, true, connection, isJoined);
+                key, operation, levels, context, contextHlc, timeoutMs, id, true, connection, isJoined, replyBytes);
     }
 
     /** A copy of this request with {@code leftMs} as its remaining timeout. */
     public ClientRequest withTimeoutMs(int leftMs) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, leftMs, id, explain, connection, isJoined);
+                key, operation, levels, context, contextHlc, leftMs, id, explain, connection, isJoined, replyBytes);
     }
 
     /** Whether this is a read whose reply depends only on its key and levels, and so can serve other such reads. */

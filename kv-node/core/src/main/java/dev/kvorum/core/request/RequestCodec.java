@@ -32,11 +32,13 @@ public final class RequestCodec {
     /** Marks a write that does not ask for the previous value. Below feature level 9, all writes ask for it. */
     private static final int RESULT_ONLY = 0x80;
 
-    /** These three may stand before the operation, in this order. */
+    /** These may stand before the operation, in this order. */
     private static final int ID = 0x7E;
 
     private static final int EXPLAIN = 0x7F;
     private static final int CONNECTION = 0x7D;
+    private static final int JOINED = 0x7C;
+    private static final int REPLY_BYTES = 0x7B;
 
     private static final int VALUE = 1;
     private static final int WRITTEN = 2;
@@ -48,6 +50,7 @@ public final class RequestCodec {
     private static final int EXPLAINED = 8;
     private static final int ANSWERED = 9;
     private static final int PARTICIPATED = 10;
+    private static final int NO_ROOM = 11;
 
     private RequestCodec() {}
 
@@ -65,6 +68,12 @@ public final class RequestCodec {
         }
         if (request.connection() != 0) {
             out.putByte(CONNECTION).putInt(request.connection());
+        }
+        if (request.isJoined()) {
+            out.putByte(JOINED);
+        }
+        if (request.replyBytes() != 0) {
+            out.putByte(REPLY_BYTES).putVar(request.replyBytes());
         }
         writeOperation(request.operation(), RESULT_ONLY, out);
     }
@@ -148,9 +157,13 @@ public final class RequestCodec {
         tag = explain ? in.getByte() : tag;
         int connection = tag == CONNECTION ? in.getInt() : 0;
         tag = tag == CONNECTION ? in.getByte() : tag;
+        boolean isJoined = tag == JOINED;
+        tag = isJoined ? in.getByte() : tag;
+        long replyBytes = tag == REPLY_BYTES ? in.getVar() : 0;
+        tag = tag == REPLY_BYTES ? in.getByte() : tag;
         Operation operation = tag == PROGRAM ? readProgram(in) : readOperation(tag, in);
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, false);
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, isJoined, replyBytes);
     }
 
     private static Operation.Program readProgram(WireReader in) {
@@ -230,6 +243,8 @@ public final class RequestCodec {
                 out.putByte(CONDITION_FAILED).putBytes(failed.object().encode()).putLong(failed.nowHlcMs());
                 writeAchieved(failed.achieved(), out);
             }
+            case ClientReply.Failed failed
+            when failed.neededBytes() > 0 -> out.putByte(NO_ROOM).putVar(failed.neededBytes());
             case ClientReply.Failed failed ->
                 out.putByte(FAILED)
                         .putEnum(failed.code())
@@ -309,6 +324,7 @@ public final class RequestCodec {
                 long nowHlcMs = in.getLong();
                 yield new ClientReply.ConditionFailed(object, nowHlcMs, readAchieved(in));
             }
+            case NO_ROOM -> ReplyLimit.NO_ROOM.needing(in.getVar());
             case FAILED -> {
                 ErrorCode code = in.getEnum(ErrorCode.values());
                 Outcome outcome = in.getEnum(Outcome.values());

@@ -151,6 +151,7 @@ final class ThreeLanes {
     BiConsumer<Integer, ReplicationEffect> others = (node, effect) -> {};
 
     private final BucketSettings bucket;
+    private final List<Feature> further;
     private final Map<Integer, LaneMachine> running = new TreeMap<>();
     private final ArrayDeque<Input> inputs = new ArrayDeque<>();
     private final Map<Long, ClientReply> replies = new HashMap<>();
@@ -159,9 +160,10 @@ final class ThreeLanes {
     private long nowMs = 1_000;
     private long requests;
 
-    ThreeLanes(BucketSettings bucket) {
+    ThreeLanes(BucketSettings bucket, Feature... further) {
+        this.further = List.of(further);
         this.bucket = bucket;
-        ring = ring(bucket, 1, 0);
+        ring = withFurther(ring(bucket, 1, 0));
         IntStream.range(0, 3).forEach(this::start);
         run(3_000);
     }
@@ -215,8 +217,14 @@ final class ThreeLanes {
                         Feature.EXTENDED_COMMANDS));
     }
 
+    private ReplicationInput.RingChanged withFurther(ReplicationInput.RingChanged usual) {
+        EnumSet<Feature> features = EnumSet.copyOf(usual.features());
+        features.addAll(further);
+        return new ReplicationInput.RingChanged(usual.ring(), List.of(bucket), usual.rows(), new TreeSet<>(), features);
+    }
+
     void renewEpochs(int splits) {
-        ring = ring(bucket, ring.ring().epoch() + 1, splits);
+        ring = withFurther(ring(bucket, ring.ring().epoch() + 1, splits));
         running.keySet().forEach(node -> tell(node, ring));
     }
 

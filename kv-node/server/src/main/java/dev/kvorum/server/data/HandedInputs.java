@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The inputs that other event loops have passed to one loop. Their values are charged, so that lanes compute no more
- * while this loop is behind. Other nodes do not notice that at once, so far beyond the limit a large reply is replaced
+ * while this loop is behind. Other nodes do not notice that at once, so far beyond the limit a read's reply is replaced
  * by an error, and a replica write is refused. Other messages between replicas are lost, as on a full link. May be used
  * from any thread.
  */
@@ -39,9 +39,12 @@ final class HandedInputs {
         long bytes = input instanceof LoopInput.Answer answer
                 ? answer.reply().heapBytes()
                 : message == null ? 0 : message.valueBytes();
+        boolean hasRoom = input instanceof LoopInput.Answer answer
+                ? answer.hasRoom()
+                : message instanceof Forwarded reply && reply.mustArrive();
         if (bytes <= Charges.FREE_BYTES) {
             queue.add(new Handed(input, 0));
-        } else if (work.usedBytes() < MAX_OVERDRAW_FACTOR * work.mostBytes() || message instanceof Forward) {
+        } else if (work.usedBytes() < MAX_OVERDRAW_FACTOR * work.mostBytes() || message instanceof Forward || hasRoom) {
             // Only its lane can refuse a forwarded request. Its sender holds further ones back while probes are late.
             work.add(bytes);
             queue.add(new Handed(input, bytes));

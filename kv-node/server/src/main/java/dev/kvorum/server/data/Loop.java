@@ -180,6 +180,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
      */
     void begin(Lanes lanes, IntFunction<LaneMachine> machines, NodeStorage storage, ObjectCache cache) {
         data = new LaneLoop(number, lanes, machines, this);
+        data.chargeTo(new LaneMemory(budget, outbox::waitingBytes, _ -> null));
         machines().forEach(machine -> machine.speakTo(node.broker()));
         machines().forEach(machine -> machine.scheduleBy(new LaneTurns(turn, this::step)));
         machines().forEach(machine -> machine.paceBy(node.background()));
@@ -310,7 +311,11 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     }
 
     public int operationsInFlight() {
-        return sum(LaneMachine::operationsInFlight);
+        LaneLoop begun = data;
+        // A node that stops waits for these, and so for the replies that its links still owe.
+        return sum(LaneMachine::operationsInFlight)
+                + (begun == null ? 0 : begun.waitingWrites())
+                + (outbox.hasUnsentReplies() ? 1 : 0);
     }
 
     public long sharedReads() {

@@ -57,7 +57,7 @@ public final class Allowance {
         return mostBytes - mostBytes / 4;
     }
 
-    private boolean takeUpTo(long levelBytes, long bytes) {
+    boolean takeUpTo(long levelBytes, long bytes) {
         for (long used = usedBytes(); used + bytes <= levelBytes; used = usedBytes()) {
             if (usedBytes.compareAndSet(used, used + bytes)) {
                 return true;

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param peers the direct memory for messages that the sockets to other nodes have not taken yet
  * @param work the heap for what requests have loaded, and for their answers until a connection or link has them
  * @param largeChanges the heap with which this node's leaders publish changes that were too large for a journal
+ * @param records the large replies that this node's leaders keep in their journals, of which each replica has a copy
  * @param patchingLanes how many lanes share the memory for changed pages that are not published yet
  */
 public record Budget(
@@ -21,6 +22,7 @@ public record Budget(
         Allowance peers,
         Allowance work,
         Allowance largeChanges,
+        Allowance records,
         AtomicInteger patchingLanes,
         Overdraft overdraft) {
 
@@ -47,6 +49,7 @@ public record Budget(
                 new Allowance(networkBytes / 2),
                 new Allowance(clientBytes / 4),
                 new Allowance(clientBytes / 3),
+                new Allowance(clientBytes / 16),
                 new AtomicInteger(),
                 new Overdraft());
     }

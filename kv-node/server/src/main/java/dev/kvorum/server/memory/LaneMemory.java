@@ -104,6 +104,38 @@ public final class LaneMemory implements NodeMemory {
     }
 
     @Override
+    public long replyCreditBytes() {
+        return budget.clients().hasSpare() ? budget.clients().mostBytes() / 12 : 0;
+    }
+
+    /** Replies may take more than commands, so that consumers go on while producers fill the node. */
+    @Override
+    public boolean takeForReply(long bytes) {
+        Allowance clients = budget.clients();
+        return clients.takeUpTo(Math.max(clients.mostBytes() / 16 * 13, clients.mostBytes() / 2 + bytes), bytes);
+    }
+
+    @Override
+    public void releaseReply(long bytes) {
+        budget.clients().add(-bytes);
+    }
+
+    @Override
+    public boolean isOverdrawn() {
+        return budget.clients().isOverdrawn();
+    }
+
+    @Override
+    public boolean hasRoomForRecords() {
+        return !budget.records().isOverdrawn();
+    }
+
+    @Override
+    public void countRecords(long bytes) {
+        budget.records().add(bytes);
+    }
+
+    @Override
     public boolean takeReceived(long bytes) {
         return take(budget.clients(), bytes, bytes);
     }

@@ -7,11 +7,13 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
@@ -33,6 +35,7 @@ public final class Outbox {
         final PeerLink link;
         FrameWriter frame = new FrameWriter();
         boolean due;
+        boolean hasReply;
         int reserveUsedBytes;
 
         Waiting(PeerLink link) {
@@ -46,6 +49,7 @@ public final class Outbox {
     private final Map<NodeId, Waiting> peers = new HashMap<>();
     private final List<Waiting> toFlush = new ArrayList<>();
     private final ArrayDeque<Runnable> lastSenders = new ArrayDeque<>();
+    private final AtomicInteger framesWithReplies = new AtomicInteger();
     private boolean isFlushDue;
 
     /**
@@ -85,15 +89,25 @@ public final class Outbox {
         return waiting == null ? 0 : waiting.link.waitingBytes();
     }
 
-    /** Returns false if the message is dropped. A client is then told so, if the message was its reply. */
+    /** Whether a socket has yet to take the reply to a write. For any thread. */
+    public boolean hasUnsentReplies() {
+        return framesWithReplies.get() > 0;
+    }
+
+    /** Returns false if the message is dropped. A client is then told so, if the message answers its read. */
     public boolean send(NodeId to, ReplicationMessage message) {
         Waiting waiting = peers.get(to);
         if (waiting == null) {
             return false;
         }
+        boolean mustArrive = message instanceof ReplicationMessage.Forwarded reply && reply.mustArrive();
+        if (mustArrive && !waiting.hasReply) {
+            waiting.hasReply = true;
+            framesWithReplies.incrementAndGet();
+        }
         if (waiting.link.takes(waiting.frame.sizeBytes(), allowance)) {
             waiting.reserveUsedBytes = 0;
-        } else if (!takeReserve(waiting, message)) {
+        } else if (!mustArrive && !takeReserve(waiting, message)) {
             waiting.link.onDropped();
             ReplicationMessage refusal = LostReplies.inPlaceOf(message);
             if (refusal != null && takeReserve(waiting, refusal)) {
@@ -157,7 +171,11 @@ public final class Outbox {
     }
 
     private void write(Waiting waiting) {
-        waiting.link.write(
+        Future<Void> written = waiting.link.write(
                 waiting.frame.finishInPlace(Clock.nowMs(), Clock.wallMs(), syncedCommit.getAsLong()), allowance);
+        if (waiting.hasReply) {
+            waiting.hasReply = false;
+            written.onComplete(_ -> framesWithReplies.decrementAndGet());
+        }
     }
 }

@@ -9,6 +9,7 @@ import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.TurnBudget;
 import io.netty.buffer.ByteBuf;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
@@ -223,14 +224,14 @@ public final class PeerLink {
      * Sends a complete frame to the peer. Until the socket has taken its bytes, they count towards this connection's
      * limit for unsent bytes, and towards {@code all}.
      */
-    void write(ByteBuffer frame, Allowance all) {
+    Future<Void> write(ByteBuffer frame, Allowance all) {
         int bytes = frame.remaining();
         all.add(bytes);
         waitingBytes.addAndGet(bytes);
         var socket = (NetSocketInternal) writing.socket();
         // TLS and the kernel both need direct memory, and would copy a buffer of Vert.x once more.
         ByteBuf direct = socket.channelHandlerContext().alloc().directBuffer(bytes);
-        socket.writeMessage(direct.writeBytes(frame)).onComplete(written -> {
+        return socket.writeMessage(direct.writeBytes(frame)).onComplete(written -> {
             waitingBytes.addAndGet(-bytes);
             all.add(-bytes);
         });

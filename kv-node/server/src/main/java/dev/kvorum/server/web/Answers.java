@@ -53,7 +53,7 @@ public final class Answers {
             charge(request, response.end(), 0);
         } else if (memory != null && body.length > memory.pieceBytes()) {
             Promise<Void> sent = Promise.promise();
-            memory.awaitSent(sent.future(), body.length);
+            memory.awaitSent(request.method(), sent.future(), body.length);
             sendPieces(response, memory, body, 0, sent);
         } else {
             charge(request, response.end(Buffer.buffer(body)), body.length);
@@ -96,7 +96,7 @@ public final class Answers {
     private static void charge(HttpServerRequest request, Future<Void> sent, int bodyBytes) {
         WebMemory memory = sent.isComplete() ? null : WebMemory.of(request);
         if (memory != null) {
-            memory.awaitSent(sent, bodyBytes);
+            memory.awaitSent(request.method(), sent, bodyBytes);
         }
     }
 }

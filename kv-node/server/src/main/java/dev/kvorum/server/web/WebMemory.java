@@ -1,12 +1,14 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +42,7 @@ final class WebMemory {
     private final Holding direct;
     private long movedAtMs;
     private long bodyMovedAtMs = Long.MIN_VALUE;
+    private int unsentWrites;
     private boolean closed;
 
     private WebMemory(Channel channel, Budget budget) {
@@ -128,21 +131,23 @@ final class WebMemory {
     }
 
     /** Charges an answer with a body of this size until the socket has taken it. */
-    void awaitSent(Future<Void> sent, int bodyBytes) {
+    void awaitSent(HttpMethod method, Future<Void> sent, int bodyBytes) {
         if (closed) {
             return;
         }
         boolean waitsBehindOthers = answers.bytes() > 0;
         movedAtMs = waitsBehindOthers ? movedAtMs : WebPeer.nowMs();
+        int writes = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) ? 0 : 1;
+        unsentWrites += writes;
         addToAnswers(MESSAGE_BYTES + bodyBytes);
         sent.onComplete(taken -> {
             movedAtMs = WebPeer.nowMs();
+            unsentWrites -= writes;
             addToAnswers(-MESSAGE_BYTES - bodyBytes);
         });
         // A client that reads well also has a large answer waiting for a moment, so allow more than the sweep does.
         boolean farOverdrawn = budget.replies().usedBytes() > budget.replies().mostBytes() / 2 * 3;
-        if (((waitsBehindOthers || bodyBytes > MESSAGE_BYTES)
-                        && budget.clients().isOverdrawn())
+        if (((waitsBehindOthers || bodyBytes > MESSAGE_BYTES) && isOverdrawn(budget.clients()))
                 || (farOverdrawn && direct.bytes() > 0)) {
             giveUp(answers.bytes() + " bytes of answers wait for it");
         }
@@ -154,9 +159,15 @@ final class WebMemory {
      */
     void sweep(long sweepMs, long patienceMs) {
         long stalledMs = answers.bytes() == 0 ? 0 : WebPeer.nowMs() - movedAtMs;
-        if ((stalledMs > sweepMs && budget.isOverdrawn()) || (stalledMs > patienceMs && budget.isTight())) {
+        if ((stalledMs > sweepMs && (isOverdrawn(budget.clients()) || isOverdrawn(budget.replies())))
+                || (stalledMs > patienceMs && budget.isTight())) {
             giveUp("it has read no answer for " + stalledMs + " ms");
         }
+    }
+
+    /** A read can be repeated, so the connections that wait for the answer to a write are the last to be closed. */
+    private boolean isOverdrawn(Allowance part) {
+        return part.usedBytes() > part.mostBytes() + (unsentWrites > 0 ? part.mostBytes() / 4 : 0);
     }
 
     private void addToAnswers(int bytes) {

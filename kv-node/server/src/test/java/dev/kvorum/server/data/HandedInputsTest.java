@@ -62,6 +62,16 @@ class HandedInputsTest {
         assertThat(work.usedBytes()).isZero();
     }
 
+    @Test
+    void repliesThatHaveRoomAreKeptBeyondTheLimit() {
+        var inputs = List.of(
+                new LoopInput.Answer(1, LARGE),
+                new LoopInput.Answer(2, LARGE, true),
+                received(new Forwarded(3, LARGE, true)));
+        inputs.forEach(handed::add);
+        inputs.forEach(input -> assertThat(handed.poll()).isEqualTo(input));
+    }
+
     private static WriteReplica write(long id) {
         var value = new Sibling(new Dot(1, 1), Kind.BYTES, "", 0, 1, new byte[0], new byte[20_000]);
         return new WriteReplica(

@@ -130,7 +130,10 @@ final class JournalChecker {
     private void decide(Reign reign, Group group) {
         Journal whole = Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
         commits.onDecided(group.slots(), whole);
-        Journal journal = world.isCrossSlot() ? withoutRecords(whole) : whole;
+        Journal journal = whole.objects().stream().anyMatch(stored -> JournalRecords.isRecord(stored.key()))
+                        || world.isCrossSlot()
+                ? withoutRecords(whole)
+                : whole;
         reign.decided = journal.round();
         proposals.allOf(journal).forEach(decided::add);
         journal.objects().forEach(stored -> histories.onDecided(stored.key(), stored.object(), reign.decidedTime));
@@ -138,7 +141,7 @@ final class JournalChecker {
         tell(group.slots(), slot -> slot.onDecided(journal, world.schedule().nowUs()));
     }
 
-    /** Intents and decisions leave the journal unpublished. One that reached a store would count as undecided. */
+    /** Records leave the journal unpublished. One that reached a store would count as undecided. */
     private static Journal withoutRecords(Journal journal) {
         return new Journal(
                 journal.term(),

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderClients {
     private static final int ATTEMPTS_WITH_ID = 5;
     private static final long PATIENCE_US = 500_000;
-    private static final long WARM_UP_US = 3_000_000;
+    static final long WARM_UP_US = 3_000_000;
 
     final Errands errands;
     private final World world;

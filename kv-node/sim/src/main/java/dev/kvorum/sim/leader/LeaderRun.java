@@ -45,6 +45,7 @@ public final class LeaderRun {
     private final ExpirySubscriber subscriber;
     private final List<Watcher> watchers = new ArrayList<>();
     private @Nullable MessageClients messages;
+    private @Nullable SwapClients swaps;
     private boolean hasBegun;
 
     /** @param excusedUntilUs the virtual time up to which an accepted loss may have taken writes of a key */
@@ -77,6 +78,8 @@ public final class LeaderRun {
             queue.begin();
         } else if (failovers != null) {
             clients.beginAmid(failovers, REQUESTS_PER_SECOND * dice.of(1, 3));
+            swaps = new SwapClients(world, failovers, dice.split());
+            swaps.begin();
         } else if (hasBegun) {
             clients.begin(
                     world.isCrossSlot()
@@ -163,6 +166,9 @@ public final class LeaderRun {
         }
         if (messages != null) {
             messages.stop();
+        }
+        if (swaps != null) {
+            swaps.stop();
         }
         clients.stop();
         transactions.stop();

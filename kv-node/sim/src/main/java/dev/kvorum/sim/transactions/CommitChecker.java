@@ -125,7 +125,7 @@ public final class CommitChecker {
                             forward.request().key().slot(),
                             asked,
                             world.schedule().nowUs()));
-        } else if (message instanceof ReplicationMessage.Forwarded(long id, ClientReply.Participated reply)) {
+        } else if (message instanceof ReplicationMessage.Forwarded(long id, ClientReply.Participated reply, var _)) {
             onAnswer(Objects.requireNonNull(questions.get(new Question(to, id))), reply.answer());
         }
     }
@@ -202,7 +202,9 @@ public final class CommitChecker {
         slot.intents.clear();
         slot.decisions.clear();
         for (var stored : journal.objects()) {
-            boolean isRecord = stored.key().slot() == number && JournalRecords.isRecord(stored.key());
+            boolean isRecord = stored.key().slot() == number
+                    && JournalRecords.isRecord(stored.key())
+                    && stored.key().bytes()[0] != JournalRecords.REPLY;
             Sibling value = isRecord ? stored.object().newest(0) : null;
             if (value != null) {
                 AttemptId id = AttemptId.read(new WireReader(value.value()));

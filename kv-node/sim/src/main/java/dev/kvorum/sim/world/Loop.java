@@ -26,12 +26,15 @@ import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.ReplyLimit;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.turn.Scheduler;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Costs;
+import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -66,6 +69,10 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     private final ClockSender clocks = new ClockSender(this::addForBroker);
     private final long begunMs;
     private final TreeMap<Long, Consumer<WatchMessage.Answer>> askers = new TreeMap<>();
+
+    /** For each open write that may return values, the size of reply that needs no memory of its own. */
+    private final TreeMap<Long, Long> freeBytes = new TreeMap<>();
+
     private long lastAskerId;
     private long[] homeSinceUs;
     private Decided known;
@@ -84,6 +91,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
         this.data = new LaneLoop(number, lanes, machines, this);
         data.machines().forEach(machine -> machine.paceBy(background));
         data.machines().forEach(machine -> machine.chargeTo(workers));
+        data.chargeTo(workers);
         if (world.settings().flaws().equals(WorldSettings.Flaws.NONE)) { // no planted bug needs spent turns
             var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
             data.machines().forEach(machine -> machine.scheduleBy(turns));
@@ -146,6 +154,10 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
     /** Called when a request of a client arrives on this event loop. */
     void ask(long requestId, ClientRequest request) {
         showDoubts();
+        Operation operation = request.operation();
+        if (ReplyLimit.appliesTo(operation) && world.healing().has(Feature.REPLY_ROOM)) {
+            freeBytes.put(requestId, 4_096 + operation.sizeBytes() + 256L * operation.weight());
+        }
         meter.onAsked(node.nowMs());
         world.costs().begin(node.index(), Costs.Part.LANES);
         data.ask(node.nowMs(), requestId, request);
@@ -234,6 +246,11 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
      */
     @Override
     public void answer(long requestId, ClientReply reply) {
+        Long free = freeBytes.remove(requestId);
+        Violation.unless(
+                free == null || reply.heapBytes() <= free + workers.replyRoomBytes(),
+                "L7: %s has kept no memory for the reply to a write",
+                node);
         meter.onAnswered(node.nowMs());
         node.reply(requestId, reply);
     }

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The worker threads of one event loop, its object cache, and its memory for patched pages. Both are often scarce. */
+/** The worker threads of one event loop, its object cache, and its memory for pages and replies. All are often scarce. */
 final class Workers implements WorkerTask.Worker, NodeMemory {
 
     private static final long[] PAGE_BYTES = {8 << 20, 32 << 10, 32 << 10, 256};
@@ -27,16 +27,23 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
     /** So many of these durations are those of reading a file. */
     private static final int BRIEF_TASKS = 4;
 
+    private static final int TIGHT_BYTES = 64 << 10;
+    private static final int UNREAD_US = 5_000;
+
     private final Node node;
     private final SplittableRandom luck;
     private final long pageBytes;
     private final int cachedQuarters;
     private final long spillBytes;
+    private final boolean isTight;
+    private long replyBytes;
+    private long recordBytes;
 
     Workers(Node node, SplittableRandom luck) {
         this.node = node;
         this.luck = luck;
         this.cachedQuarters = luck.nextInt(5);
+        this.isTight = cachedQuarters % 2 == 0;
         this.pageBytes = PAGE_BYTES[luck.nextInt(PAGE_BYTES.length)];
         this.spillBytes = SPILL_BYTES[luck.nextInt(SPILL_BYTES.length)];
     }
@@ -88,6 +95,44 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
     @Override
     public long spillBytes() {
         return spillBytes;
+    }
+
+    @Override
+    public long replyCreditBytes() {
+        return isTight ? 0 : NodeMemory.super.replyCreditBytes();
+    }
+
+    @Override
+    public boolean takeForReply(long bytes) {
+        boolean fits = !isTight || replyBytes < TIGHT_BYTES;
+        replyBytes += fits ? bytes : 0;
+        return fits;
+    }
+
+    @Override
+    public void releaseReply(long bytes) {
+        node.later(UNREAD_US, () -> replyBytes -= bytes);
+    }
+
+    /** All that the loop may have promised to the replies of writes, beside what their requests take. */
+    long replyRoomBytes() {
+        return replyCreditBytes() + replyBytes;
+    }
+
+    @Override
+    public int inlineReplyBytes() {
+        return isTight ? 100 : NodeMemory.super.inlineReplyBytes();
+    }
+
+    /** The small replies of other clients count as large ones here, and must not wait for long. */
+    @Override
+    public boolean hasRoomForRecords() {
+        return !isTight || recordBytes < TIGHT_BYTES || luck.nextInt(4) == 0;
+    }
+
+    @Override
+    public void countRecords(long bytes) {
+        recordBytes += bytes;
     }
 
     @Override

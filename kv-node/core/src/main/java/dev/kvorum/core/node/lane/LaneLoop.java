@@ -20,15 +20,19 @@ import dev.kvorum.core.lane.ReplicationInput.Tick;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.ring.Ring;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +80,11 @@ public final class LaneLoop {
     private final List<LaneMachine> own = new ArrayList<>();
     private final LoopRequests elsewhere = new LoopRequests();
     private final SharedReads reads;
+    private final ReplyRoom room;
+
+    /** The tags of the requests from other loops that have room for their replies. */
+    private final Set<Long> withRoom = new HashSet<>();
+
     private final Backlog backlog = new Backlog();
     private final ArrayDeque<ReplicationInput> next = new ArrayDeque<>();
     private final Consumer<ReplicationEffect> effects = this::onEffect;
@@ -99,6 +108,7 @@ public final class LaneLoop {
         this.lanes = lanes;
         this.shell = shell;
         this.reads = new SharedReads(this::submit, shell);
+        this.room = new ReplyRoom(this::submit, shell, lanes.loops());
         this.byLane = new @Nullable LaneMachine[lanes.count()];
         for (int lane = 0; lane < lanes.count(); lane++) {
             if (lanes.loopOf(lane) == number) {
@@ -133,7 +143,21 @@ public final class LaneLoop {
         ClientRequest left =
                 waitedMs == 0 ? request : request.withTimeoutMs((int) Math.max(0, request.timeoutMs() - waitedMs));
         nowMs = now;
-        reads.ask(now, requestId, left);
+        if (ReplyLimit.appliesTo(left.operation())) {
+            room.ask(now, requestId, left);
+        } else {
+            reads.ask(now, requestId, left);
+        }
+    }
+
+    /** Sets the memory for the replies to writes. Must be called before the first request. */
+    public void chargeTo(NodeMemory memory) {
+        room.limitTo(memory);
+    }
+
+    /** How many writes wait for that memory. Can be called from any thread, which may see a slightly old value. */
+    public int waitingWrites() {
+        return room.waiting();
     }
 
     private void submit(long requestId, ClientRequest request) {
@@ -171,7 +195,7 @@ public final class LaneLoop {
             case LoopInput.DroppedWrite(var home, long id) ->
                 shell.perform(new ReplicationEffect.Send(home, new Refused(id, Refused.Reason.OVERLOADED, null)));
             case LoopInput.Prolonged(long requestId, int moreMs) -> prolong(requestId, moreMs);
-            case LoopInput.Answer(long requestId, ClientReply reply) -> {
+            case LoopInput.Answer(long requestId, ClientReply reply, boolean _) -> {
                 if (elsewhere.end(requestId)) {
                     nowMs = now;
                     onReply(requestId, reply);
@@ -206,6 +230,7 @@ public final class LaneLoop {
             backlog.tick(nowMs);
             elsewhere.tick(nowMs, this::onReply);
             reads.onTick(nowMs);
+            room.onTick(nowMs);
         } else if (input instanceof RingChanged change) {
             ring = change.ring();
         }
@@ -247,6 +272,11 @@ public final class LaneLoop {
     private void step(int lane, ReplicationInput input) {
         LaneMachine machine = byLane[lane];
         if (machine != null) {
+            if (input instanceof Submit(long tag, ClientRequest request)
+                    && request.replyBytes() > 0
+                    && Math.floorMod(tag, MAX_LOOPS) != number) {
+                withRoom.add(tag);
+            }
             machine.step(nowMs, input, effects);
             return;
         }
@@ -304,7 +334,9 @@ public final class LaneLoop {
 
     private void onReply(long requestId, ClientReply reply) {
         if (requestId >= 0) {
-            reads.onReply(nowMs, requestId, reply);
+            if (!room.onReply(nowMs, requestId, reply)) {
+                reads.onReply(nowMs, requestId, reply);
+            }
             return;
         }
         // At a split, another loop may hand a request back, which then gets both its reply and a timeout.
@@ -318,6 +350,7 @@ public final class LaneLoop {
         elsewhere.prolong(requestId, moreMs);
         if (requestId > 0) {
             reads.prolong(requestId, moreMs);
+            room.prolong(requestId, moreMs);
         }
     }
 
@@ -327,7 +360,7 @@ public final class LaneLoop {
         if (loop == number) {
             onReply(requestId, reply);
         } else {
-            shell.hand(loop, new LoopInput.Answer(requestId, reply));
+            shell.hand(loop, new LoopInput.Answer(requestId, reply, !withRoom.isEmpty() && withRoom.remove(tag)));
         }
     }
 }

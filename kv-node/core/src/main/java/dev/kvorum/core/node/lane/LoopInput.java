@@ -36,8 +36,17 @@ public sealed interface LoopInput {
         }
     }
 
-    /** The answer to a client request, on its way back to the event loop that has the client's connection. */
-    record Answer(long requestId, ClientReply reply) implements LoopInput {}
+    /**
+     * The answer to a client request, on its way back to the event loop that has the client's connection.
+     *
+     * @param hasRoom whether that loop has kept memory for it, so that it must not be dropped
+     */
+    record Answer(long requestId, ClientReply reply, boolean hasRoom) implements LoopInput {
+
+        public Answer(long requestId, ClientReply reply) {
+            this(requestId, reply, false);
+        }
+    }
 
     /** The deadline of a client request has moved, so the event loop that has its connection must wait longer. */
     record Prolonged(long requestId, int moreMs) implements LoopInput {}

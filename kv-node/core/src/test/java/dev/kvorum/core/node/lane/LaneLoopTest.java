@@ -8,11 +8,14 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
@@ -21,7 +24,10 @@ import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -109,6 +115,44 @@ class LaneLoopTest {
                 .containsExactly(new ReplicationEffect.Send(home, new Refused(7, Refused.Reason.OVERLOADED, null)));
     }
 
+    @Test
+    void writeWaitsForMemoryForItsReplyOrIsRefusedWithoutAnEffect() {
+        long[] freeBytes = {0};
+        loop.chargeTo(new NodeMemory() {
+            @Override
+            public long replyCreditBytes() {
+                return 0;
+            }
+
+            @Override
+            public boolean takeForReply(long bytes) {
+                boolean fits = bytes <= freeBytes[0];
+                freeBytes[0] -= fits ? bytes : 0;
+                return fits;
+            }
+
+            @Override
+            public void releaseReply(long bytes) {
+                freeBytes[0] += bytes;
+            }
+        });
+        shell.stored = KvObject.ABSENT.overwriteAll(
+                new Sibling(new Dot(1, 1), Kind.BYTES, "", 0, 1, new byte[0], new byte[9_000]));
+        ClientRequest take = INCREMENT.withOperation(new Operation.WithPrevious(new Operation.Delete(Condition.NONE)));
+        loop.ask(nowMs, 1, take);
+        tick(60);
+        loop.ask(nowMs, 2, take);
+        tick(60);
+        assertThat(shell.replies).containsExactly(ReplyLimit.NO_ROOM);
+        assertThat(shell.stores).isZero();
+
+        freeBytes[0] = 20_000;
+        tick(1);
+        assertThat(shell.replies.getLast().heapBytes()).isEqualTo(9_000);
+        assertThat(shell.stores).isOne();
+        assertThat(freeBytes[0]).isEqualTo(20_000);
+    }
+
     private void tick(int times) {
         for (int i = 0; i < times; i++) {
             nowMs += TICK_MS;
@@ -117,18 +161,19 @@ class LaneLoopTest {
     }
 
     /**
-     * Fakes the event loop's surroundings: an empty disk that answers at once, and a list of the replies to clients.
+     * Fakes the event loop's surroundings: a disk that answers at once, and a list of the replies to clients.
      */
     private final class Shell implements LaneLoop.Shell {
 
         final List<ClientReply> replies = new ArrayList<>();
         final List<ReplicationEffect.Send> sent = new ArrayList<>();
+        KvObject stored = KvObject.ABSENT;
         int stores;
 
         @Override
         public void perform(ReplicationEffect effect) {
             if (effect instanceof ReplicationEffect.Load load) {
-                loop.take(nowMs, new ReplicationInput.Loaded(load.loadId(), KvObject.ABSENT));
+                loop.take(nowMs, new ReplicationInput.Loaded(load.loadId(), stored));
             } else if (effect instanceof ReplicationEffect.Store store) {
                 stores++;
                 loop.take(nowMs, new ReplicationInput.Stored(store.storeId()));

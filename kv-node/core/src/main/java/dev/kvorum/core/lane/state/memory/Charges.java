@@ -27,6 +27,11 @@ public final class Charges {
         /** The node that gets the answer; null for a client of this node. */
         @Nullable
         NodeId receiver();
+
+        /** Whether the client's node has room for the answer already. */
+        default boolean hasRoom() {
+            return false;
+        }
     }
 
     private static final class Charge {
@@ -41,13 +46,15 @@ public final class Charges {
         NodeId receiver;
 
         boolean hasOverdraft;
+        boolean hasRoom;
     }
 
     /** Each receiver has its own queues, so that a stalled link holds up no other requests. */
-    private record QueueId(@Nullable NodeId receiver, boolean isSmall) {
+    private record QueueId(@Nullable NodeId receiver, boolean isSmall, boolean hasRoom) {
 
         static QueueId of(Charge charge, long bytes) {
-            return new QueueId(charge.receiver, bytes <= NodeMemory.SMALL_BYTES);
+            return new QueueId(
+                    charge.receiver, bytes <= NodeMemory.SMALL_BYTES, charge.receiver == null && charge.hasRoom);
         }
     }
 
@@ -105,9 +112,10 @@ public final class Charges {
         }
         charge.wantedBytes = Math.max(bytes, expectedBytes);
         charge.receiver = payer.receiver();
+        charge.hasRoom = payer.hasRoom();
         boolean hasHadTurn = charge.bytes > (bytes <= NodeMemory.SMALL_BYTES ? 0 : NodeMemory.SMALL_BYTES);
         return (hasHadTurn || waiting == 0 || !queues.containsKey(QueueId.of(charge, bytes)))
-                && !isBackedUp(payer.receiver(), bytes)
+                && !isBackedUp(charge, bytes)
                 && (grow(charge, bytes) || (waiting == 0 && overdraw(charge)));
     }
 
@@ -202,7 +210,7 @@ public final class Charges {
             while (!queue.isEmpty() && queue.element().givesUpAtMs <= nowMs) {
                 due.add(queue.remove().giveUp);
             }
-            while (mayStart(id, queue) && grow(queue.element().charge, queue.element().charge.wantedBytes)) {
+            while (mayStart(queue) && grow(queue.element().charge, queue.element().charge.wantedBytes)) {
                 due.add(queue.remove().start);
             }
         });
@@ -217,22 +225,25 @@ public final class Charges {
         return !due.isEmpty();
     }
 
-    private boolean mayStart(QueueId id, PriorityQueue<Waiter> queue) {
-        return !queue.isEmpty() && !isBackedUp(id.receiver, queue.element().charge.wantedBytes);
+    private boolean mayStart(PriorityQueue<Waiter> queue) {
+        return !queue.isEmpty() && !isBackedUp(queue.element().charge, queue.element().charge.wantedBytes);
     }
 
     /** Returns the queue whose first request is next in line for the overdraft. */
     private @Nullable PriorityQueue<Waiter> announceUrgent() {
         PriorityQueue<Waiter> urgent = null;
-        for (var entry : queues.entrySet()) {
-            PriorityQueue<Waiter> queue = entry.getValue();
-            if (mayStart(entry.getKey(), queue)
-                    && (urgent == null || BY_URGENCY.compare(queue.element(), urgent.element()) < 0)) {
+        for (PriorityQueue<Waiter> queue : queues.values()) {
+            if (mayStart(queue) && (urgent == null || BY_URGENCY.compare(queue.element(), urgent.element()) < 0)) {
                 urgent = queue;
             }
         }
         memory.announce(urgent == null ? Long.MAX_VALUE : urgent.element().givesUpAtMs);
         return urgent;
+    }
+
+    /** A write must not wait for the memory that its own reservation has taken. */
+    private boolean isBackedUp(Charge charge, long bytes) {
+        return (charge.receiver != null || !charge.hasRoom) && isBackedUp(charge.receiver, bytes);
     }
 
     private boolean isBackedUp(@Nullable NodeId receiver, long bytes) {

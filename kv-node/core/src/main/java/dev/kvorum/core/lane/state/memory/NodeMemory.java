@@ -68,6 +68,36 @@ public interface NodeMemory {
 
     default void releaseLargeChange(long bytes) {}
 
+    /** How much room for replies the first tries of all writes may get together, without a reservation. */
+    default long replyCreditBytes() {
+        return 8 << 20;
+    }
+
+    /** Asks for the memory to keep a write's reply until its client reads it. */
+    default boolean takeForReply(long bytes) {
+        return true;
+    }
+
+    default void releaseReply(long bytes) {}
+
+    /** Whether the clients of this node take more memory than they may. */
+    default boolean isOverdrawn() {
+        return false;
+    }
+
+    /** A larger reply is stored apart from its completion record. */
+    default int inlineReplyBytes() {
+        return 16 << 10;
+    }
+
+    /** Whether the node's leaders may keep another such reply, of any size. */
+    default boolean hasRoomForRecords() {
+        return true;
+    }
+
+    /** Counts such replies. A negative number gives bytes back. */
+    default void countRecords(long bytes) {}
+
     /** Asks for memory for the keys and values that another node has sent. */
     default boolean takeReceived(long bytes) {
         return true;
