@@ -38,6 +38,9 @@ final class Forwards {
 
     private static final int MAX_REFUSALS = 3;
 
+    /** With less time left, another try might turn a clear refusal into a timeout. */
+    private static final int LEAST_RETRY_MS = 500;
+
     /**
      * How often a forwarded write follows a node's reply that another node is its shard's home. More redirections mean
      * that the nodes still disagree, so the write waits for the next timer tick and starts over.
@@ -143,12 +146,29 @@ final class Forwards {
             return;
         }
         // A leader that returns from a pause or a partition may fail requests that its successor can still serve.
-        Failed failed = forward.isInDoubt() ? message.reply().failure() : null;
+        Failed failed = forward.isInDoubt() || isStillCutOff(forward, message.reply())
+                ? message.reply().failure()
+                : null;
         if (failed == null) {
             end(forward, OlderNodes.completed(forward.request, message.reply()));
         } else if (failed.outcome() == Outcome.NOT_APPLIED) {
             routeAnew(forward);
         }
+    }
+
+    /** A home that returns may have its link to this node a moment before those to the other replicas. */
+    private boolean isStillCutOff(ForwardOperation forward, ClientReply reply) {
+        return reply instanceof Failed failed
+                && failed.equals(noMajority(forward.shard))
+                && here.remainingMs(forward.deadlineMs) > LEAST_RETRY_MS
+                && here.table()
+                        .row(forward.shard)
+                        .isEnoughToTakeOver(node -> !node.equals(forward.target) && here.isLive(node));
+    }
+
+    static Failed noMajority(int shard) {
+        return Failed.notApplied(
+                ErrorCode.QUORUM_UNAVAILABLE, "no majority of the replicas of shard " + shard + " is reachable");
     }
 
     void onVerdict(NodeId from, Verdict verdict) {

@@ -90,9 +90,7 @@ final class RequestRouter {
         } else if (home == null && isOnlySuspected(led.shard)) {
             admission.hold(led.origin, led.request, led.deadlineMs);
         } else {
-            led.answer(Failed.notApplied(
-                    ErrorCode.QUORUM_UNAVAILABLE,
-                    "no majority of the replicas of shard " + led.shard + " is reachable"));
+            led.answer(Forwards.noMajority(led.shard));
         }
     }
 

@@ -170,6 +170,22 @@ class FailoverTest {
     }
 
     @Test
+    void writeIsNotFailedByAHomeWhoseOtherLinksAreStillClosed() {
+        nodes.lost = sent -> sent.message() instanceof Forward;
+        long write = nodes.submit(2, KEY, INCREMENT);
+        nodes.run(0);
+        nodes.lost = sent -> false;
+        int shard = ThreeLanes.ring(ThreeLanes.LED, 1, 0).ring().shardOf(KEY.slot());
+        var refusal = Failed.notApplied(
+                ErrorCode.QUORUM_UNAVAILABLE, "no majority of the replicas of shard " + shard + " is reachable");
+        nodes.tell(
+                2,
+                new ReplicationInput.Received(
+                        id(0), new Forwarded(sent(Forward.class).getLast().id(), refusal)));
+        assertThat(nodes.number(write)).isEqualTo(1);
+    }
+
+    @Test
     void nodeThatReachesNoMajorityGivesUpEarly() {
         long write = submitLosing(Forwarded.class, INCREMENT);
         nodes.kill(1);

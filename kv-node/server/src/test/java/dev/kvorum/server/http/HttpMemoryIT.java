@@ -112,6 +112,26 @@ class HttpMemoryIT {
         }
     }
 
+    @Test
+    void theAnswerToAWriteIsSentAlthoughTheBudgetIsOverdrawnMeanwhile() {
+        int crowded = fixture.listen(fixture.httpDoor(
+                settings,
+                (request, sink) -> fixture.requests.submit(request, reply -> {
+                    budget.clients().add(BUDGET_BYTES);
+                    sink.reply(reply);
+                    budget.clients().add(-BUDGET_BYTES);
+                })));
+        String batch = "{\"atomic\":true,\"operations\":[" + "{\"op\":\"get\",\"key\":\"k\"},".repeat(20)
+                + "{\"op\":\"delete\",\"key\":\"k\"}]}";
+        try (RawSocket socket = new RawSocket(crowded)) {
+            assertThat(socket.send(PUT + VALUE).readThrough("\r\n\r\n")).startsWith("HTTP/1.1 201 ");
+            socket.send(
+                    "POST /v1/buckets/default/batch HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: "
+                            + batch.length() + "\r\n\r\n" + batch);
+            assertThat(socket.readAll()).startsWith("HTTP/1.1 200 ").contains(VALUE, "\"status\":204");
+        }
+    }
+
     private void leave(int bytes) {
         takenByOthers = BUDGET_BYTES - budget.clients().usedBytes() - bytes;
         budget.clients().add(takenByOthers);

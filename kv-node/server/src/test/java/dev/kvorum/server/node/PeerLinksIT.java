@@ -125,9 +125,14 @@ class PeerLinksIT {
                 }
                 taken.add(outbox.send(PEER, new ReplicationMessage.Probe(1, Standing.VOTING, Pace.STEADY, 0)));
             }
+            taken.add(outbox.send(PEER, new ReplicationMessage.Forwarded(8, large.reply(), true)));
+            taken.add(outbox.hasUnsentReplies());
         });
 
-        assertThat(taken).as("the errors have used up the reserve").containsExactly(true, false);
+        assertThat(taken)
+                .as("the errors have used up the reserve, which a write's reply does not need")
+                .containsExactly(true, false, true, true);
+        LoopbackNodes.awaitTrue("a closed link owes nothing", () -> !outbox.hasUnsentReplies());
     }
 
     @Test

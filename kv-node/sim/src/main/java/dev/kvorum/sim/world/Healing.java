@@ -47,7 +47,12 @@ public record Healing(
      * old build, until these features are switched on.
      */
     static final List<Feature> OF_LEADERS = List.of(
-            Feature.FAILOVER, Feature.PARTIAL_ROUNDS, Feature.LONG_PROGRAMS, Feature.SPILLING, Feature.HELD_REPLIES, Feature.REPLY_ROOM);
+            Feature.FAILOVER,
+            Feature.PARTIAL_ROUNDS,
+            Feature.LONG_PROGRAMS,
+            Feature.SPILLING,
+            Feature.HELD_REPLIES,
+            Feature.REPLY_ROOM);
 
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
