@@ -139,8 +139,8 @@ public final class Draft {
             return discard.failed;
         } catch (LimitPassed passed) {
             return discarded(effort.refusal(passed));
-        } catch (UncheckedIOException _) {
-            return discarded(Spill.NO_ROOM);
+        } catch (UncheckedIOException failure) {
+            return discarded(effort.replyTo(failure));
         } catch (RuntimeException | StackOverflowError bug) {
             return discarded(unexpected(bug));
         }

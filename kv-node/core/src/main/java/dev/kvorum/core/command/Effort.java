@@ -1,6 +1,7 @@
 package dev.kvorum.core.command;
 
 import dev.kvorum.core.redis.LimitPassed;
+import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import java.io.UncheckedIOException;
@@ -119,6 +120,7 @@ public final class Effort {
         return switch (ending) {
             case LimitPassed passed -> refusal(passed);
             case ProgramAborted aborted when aborted.failed != null -> aborted.failed;
+            case Scratch.Damaged _ -> Spill.DAMAGED;
             case UncheckedIOException _ -> Spill.NO_ROOM;
             default -> Draft.unexpected(ending);
         };

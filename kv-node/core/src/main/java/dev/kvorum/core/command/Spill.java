@@ -15,10 +15,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Spill {
 
-    /** The reply to a request whose scratch file has failed. */
+    /** The reply to a request whose scratch file could not be written. */
     public static final Failed NO_ROOM = Failed.notApplied(
             ErrorCode.STORAGE_FULL,
             "the disk of the shard's leader has no room for the temporary files of this request");
+
+    /** The reply to a request whose scratch file could not be read back. */
+    public static final Failed DAMAGED = Failed.notApplied(
+            ErrorCode.QUORUM_UNAVAILABLE,
+            "a temporary file of this request is damaged: try again, and check the disk of the shard's leader");
 
     /** How many bytes of pages the run may keep in memory. Its other buffers are parts of this. */
     final long memoryBytes;

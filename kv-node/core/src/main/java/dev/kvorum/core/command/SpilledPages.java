@@ -26,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 public final class SpilledPages {
 
     /** About the heap for the place of one page. */
-    static final int PLACE_BYTES = 104;
+    static final int PLACE_BYTES = 112;
 
     /** A page that is written again may have grown a little. */
     private static final int BLOCK_BYTES = 512;
 
-    private record Place(long offset, int length, int capacity, boolean hasLinks) {}
+    private record Place(long offset, int length, int checksum, int capacity, boolean hasLinks) {}
 
     private final Supplier<Scratch> files;
 
@@ -60,17 +60,18 @@ public final class SpilledPages {
     }
 
     void put(PageId id, byte[] page) {
+        int checksum = Scratch.Extent.of(0, page).checksum();
         Place former = places.get(id);
         boolean hasLinks = !PagedTree.isLeaf(page);
         if (page.length == 0) {
-            places.put(id, new Place(0, 0, 0, false));
+            places.put(id, new Place(0, 0, 0, 0, false));
         } else if (former != null && page.length <= former.capacity) {
             file().overwrite(former.offset, page);
-            places.put(id, new Place(former.offset, page.length, former.capacity, hasLinks));
+            places.put(id, new Place(former.offset, page.length, checksum, former.capacity, hasLinks));
         } else {
             int capacity = former == null ? page.length : Math.ceilDiv(page.length, BLOCK_BYTES) * BLOCK_BYTES;
             long offset = file().append(Arrays.copyOf(page, capacity)).offset();
-            places.put(id, new Place(offset, page.length, capacity, hasLinks));
+            places.put(id, new Place(offset, page.length, checksum, capacity, hasLinks));
         }
     }
 
@@ -80,7 +81,9 @@ public final class SpilledPages {
         if (place == null) {
             return null;
         }
-        return place.length == 0 ? new byte[0] : file().read(new Scratch.Extent(place.offset, place.length));
+        return place.length == 0
+                ? new byte[0]
+                : file().read(new Scratch.Extent(place.offset, place.length, place.checksum));
     }
 
     /**

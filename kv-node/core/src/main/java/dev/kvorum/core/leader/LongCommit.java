@@ -116,7 +116,7 @@ final class LongCommit {
             staging = new Staging(leader, request.key(), done.changed(), spilled, Programs.receiptKey(request));
         }
         if (staging != null && staging.hasFailed) {
-            job.call.answer(Spill.NO_ROOM);
+            job.call.answer(Spill.DAMAGED);
         }
         return staging == null || (staging.goOn() && staging.isAnchorPublished());
     }

@@ -8,6 +8,9 @@ import java.util.Arrays;
 /** A scratch file on the heap. */
 public final class HeapScratch implements Scratch {
 
+    /** Whether each write stores one wrong bit. */
+    public boolean isDamaged;
+
     private byte[] content = {};
     private int size;
     private boolean isClosed;
@@ -21,12 +24,15 @@ public final class HeapScratch implements Scratch {
         content = size + bytes.length > content.length ? Arrays.copyOf(content, 2 * (size + bytes.length)) : content;
         overwrite(size, bytes);
         size += bytes.length;
-        return new Extent((long) size - bytes.length, bytes.length);
+        return Extent.of((long) size - bytes.length, bytes);
     }
 
     @Override
     public void overwrite(long offset, byte[] bytes) {
         System.arraycopy(bytes, 0, content, (int) offset, bytes.length);
+        if (isDamaged) {
+            content[(int) offset + bytes.length - 1] ^= 1;
+        }
     }
 
     @Override
@@ -34,7 +40,8 @@ public final class HeapScratch implements Scratch {
         if (isClosed) {
             throw new UncheckedIOException(new IOException("closed"));
         }
-        return Arrays.copyOfRange(content, (int) extent.offset(), (int) extent.offset() + extent.length());
+        return extent.verified(
+                Arrays.copyOfRange(content, (int) extent.offset(), (int) extent.offset() + extent.length()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kvorum.server.restore;
 
+import dev.kvorum.core.redis.Scratch.Extent;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.WireReader;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Objects;
 
 /** Keys and objects in store order, in two files. Filled first, then read. One thread. */
@@ -27,9 +29,11 @@ final class Spool implements AutoCloseable {
     /** A channel copies through direct memory of the size of each access, which its thread then keeps. */
     private static final int ACCESS_BYTES = 64 << 10;
 
+    private static final int PLACE_BYTES = Long.BYTES + 3 * Integer.BYTES;
+
     private final FileChannel entries;
 
-    /** Where each entry begins and ends. */
+    /** Each entry's offset and length, the checksums of its beginning and of all of it, and then a checksum of these. */
     private final FileChannel places;
 
     private final DataOutputStream entriesOut;
@@ -47,7 +51,6 @@ final class Spool implements AutoCloseable {
         }
         entriesOut = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(entries)));
         placesOut = new DataOutputStream(new BufferedOutputStream(Channels.newOutputStream(places)));
-        placesOut.writeLong(0);
     }
 
     private static FileChannel open(Scratch scratch) throws IOException {
@@ -59,16 +62,28 @@ final class Spool implements AutoCloseable {
         var out = new WireWriter();
         key.write(out);
         out.putBytes(object.encode());
+        byte[] beginning = Arrays.copyOf(out.array(), Math.min(out.size(), MAX_ENCODED_KEY_BYTES));
+        byte[] place = ByteBuffer.allocate(PLACE_BYTES)
+                .putLong(endBytes)
+                .putInt(out.size())
+                .putInt(checksum(beginning))
+                .putInt(checksum(out.toBytes()))
+                .array();
         endBytes += out.size();
         count++;
         try {
             for (int at = 0; at < out.size(); at += ACCESS_BYTES) {
                 entriesOut.write(out.array(), at, Math.min(ACCESS_BYTES, out.size() - at));
             }
-            placesOut.writeLong(endBytes);
+            placesOut.write(place);
+            placesOut.writeInt(checksum(place));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
+    }
+
+    private static int checksum(byte[] bytes) {
+        return Extent.of(0, bytes).checksum();
     }
 
     void flush() throws IOException {
@@ -104,12 +119,17 @@ final class Spool implements AutoCloseable {
     }
 
     private WireReader at(long index, int maxBytes) {
-        WireReader place = read(places, index * Long.BYTES, 2 * Long.BYTES);
+        ByteBuffer place =
+                ByteBuffer.wrap(read(places, index * (PLACE_BYTES + Integer.BYTES), PLACE_BYTES + Integer.BYTES));
+        new Extent(0, PLACE_BYTES, place.getInt(PLACE_BYTES)).verified(Arrays.copyOf(place.array(), PLACE_BYTES));
         long start = place.getLong();
-        return read(entries, start, (int) Math.min(maxBytes, place.getLong() - start));
+        int length = place.getInt();
+        int ofBeginning = place.getInt();
+        var extent = new Extent(start, Math.min(maxBytes, length), maxBytes < length ? ofBeginning : place.getInt());
+        return new WireReader(extent.verified(read(entries, start, extent.length())));
     }
 
-    private static WireReader read(FileChannel file, long start, int length) {
+    private static byte[] read(FileChannel file, long start, int length) {
         byte[] bytes = new byte[length];
         ByteBuffer buffer = ByteBuffer.wrap(bytes);
         try {
@@ -122,7 +142,7 @@ final class Spool implements AutoCloseable {
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
-        return new WireReader(bytes);
+        return bytes;
     }
 
     @Override

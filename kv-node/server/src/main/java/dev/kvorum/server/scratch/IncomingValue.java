@@ -8,7 +8,10 @@ import dev.kvorum.server.memory.Holding;
 import io.netty.channel.Channel;
 import io.netty.channel.socket.DuplexChannel;
 import io.vertx.core.Future;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ScheduledFuture;
@@ -40,6 +43,10 @@ public final class IncomingValue {
     private final Runnable onWritten;
     private final long id = ThreadLocalRandom.current().nextLong();
     private final CRC32C checksum = new CRC32C();
+
+    /** One for each buffer that was written. Used only on the thread of the files. */
+    private final List<Scratch.Extent> extents = new ArrayList<>();
+
     private byte[] buffer = new byte[BUFFER_BYTES];
     private int buffered;
     private int length;
@@ -96,7 +103,7 @@ public final class IncomingValue {
         files.call(() -> {
                     try {
                         if (!hasFailed) {
-                            file.append(bytes);
+                            extents.add(file.append(bytes));
                         }
                     } catch (UncheckedIOException _) {
                         hasFailed = true;
@@ -125,11 +132,23 @@ public final class IncomingValue {
         return new Uploaded(id, length, ChunkedString.CHUNK_BYTES, (int) checksum.getValue());
     }
 
-    /** The bytes between two offsets, in pieces of this size. Fails if the disk has had no room for the value. */
+    /** The bytes between two offsets, in pieces of this size. Fails if the disk was full, or has damaged them. */
     public Future<List<byte[]>> read(int from, int to, int pieceBytes) {
         return files.call(() -> IntStream.iterate(from, at -> at < to, at -> at + pieceBytes)
-                .mapToObj(at -> file.read(new Scratch.Extent(at, Math.min(pieceBytes, to - at))))
+                .mapToObj(at -> piece(at, Math.min(at + pieceBytes, to)))
                 .toList());
+    }
+
+    private byte[] piece(int from, int to) {
+        if (hasFailed) {
+            throw new UncheckedIOException(new IOException("the value could not be written"));
+        }
+        ByteBuffer piece = ByteBuffer.allocate(to - from);
+        for (int at = from; at < to; at = from + piece.position()) {
+            byte[] written = file.read(extents.get(at / BUFFER_BYTES));
+            piece.put(written, at % BUFFER_BYTES, Math.min(piece.remaining(), BUFFER_BYTES - at % BUFFER_BYTES));
+        }
+        return piece.array();
     }
 
     /**

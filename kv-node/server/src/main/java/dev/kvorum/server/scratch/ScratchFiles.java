@@ -118,7 +118,7 @@ public final class ScratchFiles {
 
         @Override
         public synchronized Extent append(byte[] bytes) {
-            var extent = new Extent(sizeBytes, bytes.length);
+            var extent = Extent.of(sizeBytes, bytes);
             overwrite(sizeBytes, bytes);
             sizeBytes += bytes.length;
             return extent;
@@ -147,7 +147,13 @@ public final class ScratchFiles {
                 byte[] bytes = new byte[extent.length()];
                 at(extent.offset()).readFully(bytes);
                 position = extent.offset() + bytes.length;
-                return bytes;
+                return extent.verified(bytes);
+            } catch (Damaged damaged) {
+                // The lane that catches this has no log.
+                LOG.warn(
+                        "a temporary file in {} has a wrong checksum, and its request fails: check the disk",
+                        directory);
+                throw damaged;
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }

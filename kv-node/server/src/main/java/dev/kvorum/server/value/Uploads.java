@@ -1,6 +1,7 @@
 package dev.kvorum.server.value;
 
 import dev.kvorum.core.command.Upload;
+import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -37,6 +38,10 @@ public final class Uploads implements Requests {
 
     private static final Failed NO_FILE = Failed.notApplied(
             ErrorCode.STORAGE_FULL, "the disk of this node has no room for the value while it is uploaded");
+
+    private static final Failed DAMAGED = Failed.notApplied(
+            ErrorCode.QUORUM_UNAVAILABLE,
+            "the temporary file of the value is damaged: send it again, and check the disk of this node");
 
     private static final Failed UNWANTED = Failed.notApplied(
             ErrorCode.TIMEOUT,
@@ -166,7 +171,8 @@ public final class Uploads implements Requests {
         /** Whatever has become of the chunks, the request itself has not been sent if they have failed. */
         void end(@Nullable Throwable failure) {
             if (failure != null) {
-                Failed why = failure instanceof Retries.GaveUp gaveUp ? gaveUp.failed : NO_FILE;
+                Failed ofFile = failure.getCause() instanceof Scratch.Damaged ? DAMAGED : NO_FILE;
+                Failed why = failure instanceof Retries.GaveUp gaveUp ? gaveUp.failed : ofFile;
                 onReply(Failed.notApplied(why.code(), why.detail()));
                 return;
             }

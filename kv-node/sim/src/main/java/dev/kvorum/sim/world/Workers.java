@@ -149,7 +149,7 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
 
         @Override
         public Extent append(byte[] bytes) {
-            var extent = new Extent(sizeBytes, bytes.length);
+            var extent = Extent.of(sizeBytes, bytes);
             overwrite(sizeBytes, bytes);
             sizeBytes += bytes.length;
             return extent;
@@ -164,7 +164,8 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
         @Override
         public byte[] read(Extent extent) {
             requireIntact();
-            return Arrays.copyOf(Objects.requireNonNull(extents.get(extent.offset())), extent.length());
+            return extent.verified(
+                    Arrays.copyOf(Objects.requireNonNull(extents.get(extent.offset())), extent.length()));
         }
 
         private void requireIntact() {
