@@ -209,6 +209,7 @@ public final class Removal {
      * tombstones. If another node sweeps the shard from now on, what is known here gets outdated.
      */
     public void onEntryChanged(int shard) {
+        pages.search.onEntryChanged();
         if (sweep != null && sweep.shard == shard) {
             abort(sweep);
         }
@@ -225,12 +226,14 @@ public final class Removal {
     }
 
     public void onScanned(Scanned page) {
+        pages.search.onScanned(page);
         if (sweep != null && sweep.questionId == page.scanId()) {
             sweep.onPage(page, pages);
         }
     }
 
     public void onScanFailed(long scanId) {
+        pages.search.onScanFailed(scanId);
         fail(scanId, Obstacle.ATTEMPT_FAILED);
     }
 

@@ -9,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
 import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.Settling;
+import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -18,6 +19,7 @@ import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,7 +147,12 @@ final class Sweep {
         stayedBytes += bytes;
         long dueMs = Math.min(deadSinceMs, fieldsDueMs(here, stored.key(), stored.object()));
         if (dueMs != Long.MAX_VALUE) {
-            plan.onLeft(dueMs, bytes, horizonMs);
+            // The pages were counted as bytes that stay, and would put off the sweep of their own tombstones.
+            long pageBytes = namesPages && dueMs == deadSinceMs
+                    ? PagedTree.bytesInPages(
+                            Objects.requireNonNull(stored.object().latest()).value())
+                    : 0;
+            plan.onLeft(dueMs, bytes + pageBytes, horizonMs);
         }
     }
 

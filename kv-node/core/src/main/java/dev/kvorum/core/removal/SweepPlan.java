@@ -71,6 +71,10 @@ final class SweepPlan {
         return nowMs >= restsUntilMs || (nowMs >= retriesFromMs && deaths.dueBytes(horizonMs) >= worthBytes);
     }
 
+    long dueBytes(long horizonMs) {
+        return deaths.dueBytes(horizonMs);
+    }
+
     /** Whether a full disk may end the rest. Such sweeps take at most half of the time. */
     boolean mayHurry(long nowMs) {
         return nowMs >= Math.max(retriesFromMs, hurriesFromMs);

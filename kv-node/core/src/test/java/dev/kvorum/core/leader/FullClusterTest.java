@@ -5,7 +5,6 @@ import static dev.kvorum.core.leader.ThreeLanes.LED;
 import static dev.kvorum.core.leader.ThreeLanes.call;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.request.ClientReply;
@@ -16,13 +15,11 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -218,19 +215,7 @@ class FullClusterTest {
     }
 
     private static ThreeLanes sweeping(BucketSettings bucket) {
-        var nodes = new ThreeLanes(bucket);
-        var ring = ThreeLanes.ring(bucket, 2, 0);
-        var withAllFeatures = new ReplicationInput.RingChanged(
-                ring.ring(), List.of(bucket), ring.rows(), new TreeSet<>(), Feature.upTo(Feature.KNOWN_LEVEL));
-        IntStream.range(0, 3).forEach(node -> nodes.tell(node, withAllFeatures));
-        nodes.others = (node, effect) -> {
-            if (effect instanceof ReplicationEffect.WriteNotes write) {
-                nodes.tell(node, new ReplicationInput.NotesWritten(write.id()));
-            } else if (effect instanceof ReplicationEffect.Scan scan) {
-                nodes.answer(node, scan);
-            }
-        };
-        return nodes;
+        return new ThreeLanes(bucket).sweeping();
     }
 
     private static void fill(ThreeLanes nodes, int... full) {

@@ -92,6 +92,7 @@ final class ThreeLanes {
         boolean refusesObjects;
         boolean refusesNotes;
         boolean refusesScratch;
+        boolean damagesScratch;
         boolean refusesListing;
         int listed;
         int writes;
@@ -125,6 +126,7 @@ final class ThreeLanes {
                 throw new UncheckedIOException(new IOException("the disk is full"));
             }
             files.add(new HeapScratch());
+            files.getLast().isDamaged = damagesScratch;
             return files.getLast();
         }
     }
@@ -221,6 +223,22 @@ final class ThreeLanes {
         EnumSet<Feature> features = EnumSet.copyOf(usual.features());
         features.addAll(further);
         return new ReplicationInput.RingChanged(usual.ring(), List.of(bucket), usual.rows(), new TreeSet<>(), features);
+    }
+
+    /** Turns on all features, and answers the scans and notes that sweeps need. */
+    ThreeLanes sweeping() {
+        var next = ring(bucket, 2, 0);
+        ring = new ReplicationInput.RingChanged(
+                next.ring(), List.of(bucket), next.rows(), new TreeSet<>(), Feature.upTo(Feature.KNOWN_LEVEL));
+        running.keySet().forEach(node -> tell(node, ring));
+        others = (node, effect) -> {
+            if (effect instanceof ReplicationEffect.WriteNotes write) {
+                tell(node, new NotesWritten(write.id()));
+            } else if (effect instanceof ReplicationEffect.Scan scan) {
+                answer(node, scan);
+            }
+        };
+        return this;
     }
 
     void renewEpochs(int splits) {
