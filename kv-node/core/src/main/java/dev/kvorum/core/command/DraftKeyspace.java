@@ -67,11 +67,13 @@ final class DraftKeyspace implements Keyspace {
     private long shownBytes;
     private boolean wouldBlock;
     private boolean isInScript;
+    private boolean hasScriptChanged;
 
     DraftKeyspace(Cells cells) {
         this.cells = cells;
         this.draft = cells.draft;
         this.libraries = new StoredLibraries(cells);
+        draft.effort.ofScripts = Purpose.REMOVES;
         if (draft.effort.seed == 0) {
             draft.effort.seed = draft.keys.unique();
         }
@@ -96,6 +98,7 @@ final class DraftKeyspace implements Keyspace {
         libraries.onCall(call);
         cells.isReadOnly = call.onlyReads();
         isInScript = false;
+        hasScriptChanged = false;
         Spec spec = Specs.named(call.words().name());
         Answer answer = spec == null ? Answer.error("ERR unknown command") : execute(spec, call.words());
         wouldBlock = spec != null
@@ -148,6 +151,9 @@ final class DraftKeyspace implements Keyspace {
         try {
             admit(spec, words);
             Answer answer = spec.body().run(this, words);
+            if (isInScript && cells.hasOpenChanges()) {
+                onScriptChange(Purpose.of(words, Purpose.REMOVES));
+            }
             cells.endCommand(notices.subList(firstNotice, notices.size()));
             return answer;
         } catch (NotLoaded lacking) {
@@ -160,6 +166,13 @@ final class DraftKeyspace implements Keyspace {
         } catch (CommandError failure) {
             return undo(number, failure.answer());
         }
+    }
+
+    /** As in Redis, a script's first change decides whether it is a producer. */
+    private void onScriptChange(Purpose purpose) {
+        boolean addsLater = hasScriptChanged && purpose == Purpose.PRODUCES;
+        draft.effort.ofScripts = draft.effort.ofScripts.and(addsLater ? Purpose.CONSUMES_AND_ADDS : purpose);
+        hasScriptChanged = true;
     }
 
     /** The commands of a script have ended by now, so an error of the script itself undoes none. */

@@ -41,6 +41,9 @@ public final class Effort {
     /** Whether an answer may name chunks of a string. */
     boolean hasShownChunks;
 
+    /** By the commands that have changed something in the scripts of the last run. */
+    Purpose ofScripts = Purpose.REMOVES;
+
     /** How many runs have ended for lack of a key or page. */
     int misses;
 

@@ -5,8 +5,10 @@ import dev.kvorum.core.lane.Evicting.Verdict;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.state.Allowance;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
@@ -49,6 +51,7 @@ final class Cache {
     private final TreeMap<Integer, Tally> shards = new TreeMap<>();
 
     private final BitSet uncounted = new BitSet();
+    private final Allowance allowance = new Allowance();
     private CacheLimit limit;
     private Tally total = Tally.NONE;
 
@@ -174,6 +177,7 @@ final class Cache {
             pass.onChanged(key, before, now);
         }
         debtBytes += now.bytes() - before.bytes();
+        allowance.onStoring(now.bytes() - before.bytes());
         become(shard, known.plus(now).minus(before));
         if (now.keys() > 0) {
             recency.onUsed(key.hashCode());
@@ -191,15 +195,29 @@ final class Cache {
 
     /** Until all shards are counted, any growth may be excess. */
     private void limitDebt() {
+        if (excessBytes() == 0) {
+            allowance.reset();
+        }
         debtBytes = Math.clamp(debtBytes, 0, uncounted.isEmpty() ? excessBytes() : Long.MAX_VALUE);
     }
 
     // ---- writes
 
+    boolean isFull() {
+        return total.evictable() == 0 && excessBytes() > 0 && uncounted.isEmpty();
+    }
+
+    /** Judges a write that has run while the cache is full. */
+    boolean admits(Growth growth) {
+        boolean admits = allowance.admits(growth, Math.max(shareBytes() / WAIT_AT_PART, BURST_BYTES));
+        refusedWrites += admits ? 0 : 1;
+        return admits;
+    }
+
     /** Judges a write that may add data, and has this much time left. */
     Verdict judge(int leftMs) {
         long shareBytes = shareBytes();
-        boolean isFull = excessBytes() > 0 && total.evictable() == 0 && uncounted.isEmpty();
+        boolean isFull = isFull();
         if (!isFull && debtBytes <= Math.max(shareBytes / WAIT_AT_PART, Math.min(shareBytes, BURST_BYTES))) {
             return Verdict.PROCEED;
         }

@@ -1,6 +1,6 @@
 package dev.kvorum.core.eviction;
 
-import dev.kvorum.core.command.Shrinking;
+import dev.kvorum.core.command.Purpose;
 import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.CacheNews;
@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.CacheLimit;
@@ -16,6 +17,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.KvObject;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -24,10 +26,6 @@ import org.jspecify.annotations.Nullable;
 /** Eviction in one lane. It passes each input to the {@link Cache} that it concerns, and does nothing without one. */
 public final class Eviction implements Evicting {
     private static final int LOOK_EVERY_MS = 100;
-
-    /** Besides those that {@link Shrinking} knows, these commands add no data. */
-    private static final List<String> ADDING_NOTHING =
-            List.of("DEL UNLINK GETDEL GETEX EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST FLUSHDB FLUSHALL".split(" "));
 
     private final LaneState here;
     private final LocalObjects objects;
@@ -112,9 +110,12 @@ public final class Eviction implements Evicting {
         NodeId home = here.home(shard);
         if (here.self.equals(home)) {
             keysOf(request).forEach(key -> cache.recency.onUsed(key.hashCode()));
-            boolean mayAdd = (!request.key().isHidden() || request.operation() instanceof Operation.Participate)
-                    && mayAdd(request.operation());
-            return mayAdd ? cache.judge(request.timeoutMs()) : Verdict.PROCEED;
+            if (request.key().isHidden() && !(request.operation() instanceof Operation.Participate)) {
+                return Verdict.PROCEED;
+            }
+            Purpose purpose = Purpose.of(request.operation(), Purpose.CONSUMES);
+            boolean isJudgedLater = purpose == Purpose.CONSUMES && cache.isFull();
+            return purpose == Purpose.REMOVES || isJudgedLater ? Verdict.PROCEED : cache.judge(request.timeoutMs());
         }
         if (home != null && mayBypassHome(request)) {
             cache.peers.onRead(home, request.key().hashCode());
@@ -137,13 +138,16 @@ public final class Eviction implements Evicting {
         return request.operation() instanceof Operation.Program program ? program.keys() : List.of(request.key());
     }
 
-    private static boolean mayAdd(Operation operation) {
-        if (operation instanceof Operation.Program program) {
-            return program.steps().stream().anyMatch(step -> mayAdd(step.operation()));
-        }
-        return !Shrinking.onlyRemoves(operation)
-                && !(operation instanceof Operation.Call call
-                        && ADDING_NOTHING.contains(call.words().name()));
+    @Override
+    public boolean isFull(Key inBucket) {
+        Cache cache = caches.isEmpty() ? null : caches.get(inBucket.baseBucket());
+        return cache != null && cache.isFull();
+    }
+
+    @Override
+    public boolean admits(Key inBucket, Growth growth) {
+        return !isFull(inBucket)
+                || Objects.requireNonNull(caches.get(inBucket.baseBucket())).admits(growth);
     }
 
     /**

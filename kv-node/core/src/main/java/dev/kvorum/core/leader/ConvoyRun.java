@@ -13,7 +13,9 @@ import dev.kvorum.core.redis.tree.ReadAhead;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.DiskUse;
+import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -48,7 +50,7 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     /** The keys that it has taken for absent, and the pages that it has lacked. */
     final Set<Key> missing = new LinkedHashSet<>();
 
-    DiskUse use = DiskUse.READS;
+    Growth growth = Growth.READS;
 
     /** Whether it has stopped for lack of time on the event loop, or of memory. */
     boolean needsMore;
@@ -157,8 +159,10 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     }
 
     private void keep(Member member, Programs.Done done) {
-        if (use != DiskUse.GROWS && !member.request.operation().onlyReads()) {
-            use = Shrinking.holds(member.request, done.changed(), this::known) ? DiskUse.SHRINKS : DiskUse.GROWS;
+        if (growth.use() != DiskUse.GROWS && !member.request.operation().onlyReads()) {
+            Growth own = Shrinking.judge(member.request, member.effort, done.changed(), this::known, null);
+            growth =
+                    own.use() == DiskUse.CONSUMES && !has(Feature.CONSUMER_ALLOWANCE) ? Growth.GROWS : growth.plus(own);
         }
         List<Notice> expired = findsExpired ? ExpiryEvents.of(done, this::known, member.times.revision()) : List.of();
         results.add(new Result(done.reply(), expired));

@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Shrinking;
+import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
@@ -18,8 +19,9 @@ import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.DiskUse;
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Feature;
@@ -36,9 +38,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The leader of one shard in one term. It runs each request in one step, on the keys that it holds in memory. */
@@ -294,7 +296,8 @@ final class Leader {
             confirms.await(job);
         } else if (chunkLeases.forbid(job.call.request().key(), done.changed().keySet())) {
             job.call.answer(ChunkLeases.LEASED);
-        } else if (hasDiskFor(job, done, () -> Shrinking.holds(job.call.request(), done.changed(), before))) {
+        } else if (hasDiskFor(
+                job, done, () -> Shrinking.judge(job.call.request(), job.effort, done.changed(), before, null))) {
             if (!rounds.room.hasRoom()) {
                 queued.add(job);
                 return;
@@ -315,26 +318,36 @@ final class Leader {
                 || (job.ticket != null && !done.reply().notices().isEmpty());
     }
 
-    /** Refuses the request if the disks are full, unless it may use their reserve. */
-    boolean hasDiskFor(LeaderRequest job, Programs.Done done, BooleanSupplier shrinks) {
-        boolean fits = job.call.request().operation().isRead() || done.changed().isEmpty() || hasDisk(shrinks);
-        if (!fits) {
-            job.call.answer(storageFull());
+    /** Refuses the request if the disks or its bucket are full, unless it may use their reserve. */
+    boolean hasDiskFor(LeaderRequest job, Programs.Done done, Supplier<Growth> growth) {
+        ClientRequest request = job.call.request();
+        if (!lacksSpace(request.key())
+                || request.operation().isRead()
+                || done.changed().isEmpty()) {
+            return true;
         }
-        return fits;
+        Failed refusal = request.key().isHidden() ? refusalByDisks(growth.get()) : refusal(request.key(), growth.get());
+        if (refusal != null) {
+            job.call.answer(refusal);
+        }
+        return refusal == null;
     }
 
-    boolean hasDisk(DiskUse use) {
-        return use == DiskUse.READS || hasDisk(() -> use == DiskUse.SHRINKS);
+    boolean lacksSpace(Key inBucket) {
+        return majority.lacksRoom() || here.evicting.isFull(inBucket);
     }
 
-    private boolean hasDisk(BooleanSupplier shrinks) {
-        return !majority.lacksRoom() || (!here.disks.isExhausted() && shrinks.getAsBoolean());
+    /** Null if the bucket and the disks have space for such changes. */
+    @Nullable
+    Failed refusal(Key inBucket, Growth growth) {
+        return here.evicting.admits(inBucket, growth) ? refusalByDisks(growth) : Evicting.NOTHING_TO_EVICT;
     }
 
-    Failed storageFull() {
-        return Failed.notApplied(
-                ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full");
+    private @Nullable Failed refusalByDisks(Growth growth) {
+        return !majority.lacksRoom() || here.disks.admits(growth)
+                ? null
+                : Failed.notApplied(
+                        ErrorCode.STORAGE_FULL, "the disks of too many replicas of shard " + shard + " are full");
     }
 
     /** Puts the changes into the next round. {@code before} knows the former objects of keys that are not held. */

@@ -53,7 +53,7 @@ final class LongCommit {
     boolean mustRunAgain() {
         return staging == null
                 && (mayHaveMissedAWatch()
-                        || (leader.majority.lacksRoom()
+                        || (leader.lacksSpace(request.key())
                                 && !done.changed().isEmpty()
                                 && !run.has(LongRun.Need.JUDGE_SHRINKING)));
     }
@@ -73,7 +73,7 @@ final class LongCommit {
         }
         boolean needsRound = Leader.needsRound(job, done);
         if (needsRound
-                && !(leader.hasDiskFor(job, done, () -> run.shrinks)
+                && !(leader.hasDiskFor(job, done, () -> run.growth)
                         && stage()
                         && leader.rounds.room.hasRoom()
                         && leader.completions.hasRoomFor(job, done.reply()))) {

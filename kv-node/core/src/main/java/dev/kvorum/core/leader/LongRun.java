@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.command.Purpose;
 import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.command.Spill;
 import dev.kvorum.core.command.StoredKeys;
@@ -13,6 +14,7 @@ import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -82,7 +84,7 @@ final class LongRun extends WorkerHost implements WorkerTask {
 
     Programs.@Nullable Run result;
     List<Notice> expired = List.of();
-    boolean shrinks;
+    Growth growth = Growth.GROWS;
     long journalBytes;
     long heldBytes;
     long wantedBytes;
@@ -132,10 +134,12 @@ final class LongRun extends WorkerHost implements WorkerTask {
     private void measure(Programs.Done done) {
         journalBytes = Programs.journalBytes(done.changed(), this::before);
         heldBytes = Programs.journalBytes(done.changed(), _ -> KvObject.ABSENT);
-        shrinks = has(Need.JUDGE_SHRINKING)
-                && (spill.pages().isEmpty()
-                        ? Shrinking.holds(request, done.changed(), this::load)
-                        : Shrinking.onlyRemoves(request.operation()));
+        if (has(Need.JUDGE_SHRINKING)) {
+            growth = Shrinking.judge(request, effort, done.changed(), this::load, spill);
+        } else if (Purpose.of(request.operation(), Purpose.PRODUCES) == Purpose.REMOVES) {
+            // Its own staged chunks may fill the disk.
+            growth = Growth.SHRINKS;
+        }
         if (has(Need.FIND_EXPIRED)) {
             expired = ExpiryEvents.of(done, this::load, times.revision());
         }

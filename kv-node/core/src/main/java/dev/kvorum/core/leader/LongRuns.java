@@ -233,7 +233,7 @@ final class LongRuns {
         if (here.audience.wantsEvents()) {
             needs.add(LongRun.Need.FIND_EXPIRED);
         }
-        if (leader.majority.lacksRoom()) {
+        if (leader.lacksSpace(job.call.request().key())) {
             needs.add(LongRun.Need.JUDGE_SHRINKING);
         }
         return needs;

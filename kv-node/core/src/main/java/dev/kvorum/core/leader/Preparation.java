@@ -3,8 +3,8 @@ package dev.kvorum.core.leader;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.request.Changes;
 import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.request.TransactionAnswer.Status;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
 import dev.kvorum.core.ring.Key;
@@ -37,7 +37,7 @@ final class Preparation {
     final LeaderRequest job;
     private final Leader leader;
     private final Branch branch;
-    private final DiskUse use;
+    private final Growth growth;
     private long unstagedBytes;
     private final List<Intent> intents = new ArrayList<>(1);
     private final ArrayDeque<Map<Key, KvObject>> toStage = new ArrayDeque<>(0);
@@ -50,7 +50,7 @@ final class Preparation {
         this.leader = leader;
         this.job = job;
         this.branch = branch;
-        this.use = prepare.use();
+        this.growth = prepare.growth();
         long journalBytes = leader.rounds.room.recordBytes();
         for (Map<Key, KvObject> ofSlot :
                 Changes.grouped(prepare.changes(), Key::slot).values()) {
@@ -68,14 +68,15 @@ final class Preparation {
 
     /** Returns true once it has voted or refused. After a refusal, the coordinator aborts the attempt. */
     boolean goOn() {
+        Failed full = leader.refusal(job.call.request().key(), growth);
         if (branch.hasEnded) {
             job.answerAtOnce(Status.ABORTED);
         } else if (unstagedBytes > MAX_UNSTAGED_BYTES) {
             job.call.answer(Attempt.tooLarge("change in the small values of each shard", MAX_UNSTAGED_BYTES));
         } else if (leader.closings.isClosed()) {
             job.answerAtOnce(Status.CLOSED);
-        } else if (!leader.hasDisk(use)) {
-            job.call.answer(leader.storageFull());
+        } else if (full != null) {
+            job.call.answer(full);
         } else if (!leader.rounds.room.hasRoomForRecords()) {
             job.call.answer(TOO_MANY);
         } else if (!job.isAnswered() && stage() && leader.rounds.room.hasRoom()) {

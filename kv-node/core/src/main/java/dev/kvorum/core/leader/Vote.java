@@ -4,7 +4,7 @@ import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.Changes;
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.DiskUse;
+import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.request.TransactionAnswer.Done;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
@@ -85,9 +85,10 @@ final class Vote {
     }
 
     private void ask(LockedKeys.Part part, Map<Key, KvObject> changes) {
-        DiskUse use = changes.isEmpty() ? DiskUse.READS : run.use;
+        Growth growth = changes.isEmpty() ? Growth.READS : run.growth;
         awaited++;
-        attempt.ask(part, new Prepare(attempt.id, part.stamp, run.time(), use, kept != null, changes), this::onReply);
+        attempt.ask(
+                part, new Prepare(attempt.id, part.stamp, run.time(), growth, kept != null, changes), this::onReply);
     }
 
     private void onReply(ClientReply reply) {
@@ -105,6 +106,7 @@ final class Vote {
         if (awaited > 0 || attempt.isAborted) {
             return;
         }
+        ClientReply.Failed full = own.isEmpty() ? null : leader.refusal(convoy.first, run.growth);
         if (!needsRound) {
             convoy.onVoted(run, attempt.keys.slots.size());
             convoy.members.forEach(job -> job.answer(achieved, leader.here.audience));
@@ -113,8 +115,8 @@ final class Vote {
             convoy.restart();
         } else if (leader.closings.isClosed()) {
             convoy.pause(Attempt.CLOSED);
-        } else if (!own.isEmpty() && !leader.hasDisk(run.use)) {
-            convoy.fail(leader.storageFull());
+        } else if (full != null) {
+            convoy.fail(full);
         } else if (leader.rounds.room.hasRoom() && leader.adopted.isEmpty() && hasRoomForReplies()) {
             commit();
         } else {

@@ -48,18 +48,12 @@ final class Admission {
     private static final Failed EVICTION_BEHIND = Failed.notApplied(
             ErrorCode.OVERLOADED, "the bucket is written faster than its keys can be evicted; try again later");
 
-    private static final Failed NOTHING_TO_EVICT = Failed.notApplied(
-            ErrorCode.BUCKET_FULL,
-            "the bucket is above its maxBytes, and volatile-lru evicts only keys with an expiry: delete keys, raise"
-                    + " maxBytes, or use evictionPolicy allkeys-lru");
-
     private record Early(Origin origin, ClientRequest request, long deadlineMs) {}
 
     private final LaneState here;
     private final Entrance restart;
     final LongMap<ClientOperation> operations;
     private final List<Early> early = new ArrayList<>();
-    Evicting evicting = (_, _) -> Evicting.Verdict.PROCEED;
 
     Admission(LaneState here, LongMap<ClientOperation> operations, Entrance restart) {
         this.restart = restart;
@@ -94,12 +88,12 @@ final class Admission {
     }
 
     private boolean admitsToCache(Origin origin, ClientRequest request) {
-        Evicting.Verdict verdict = evicting.onRequest(here.shardOf(request.key()), request);
+        Evicting.Verdict verdict = here.evicting.onRequest(here.shardOf(request.key()), request);
         switch (verdict) {
             case PROCEED -> {}
             case WAIT -> hold(origin, request, here.nowMs() + request.timeoutMs());
             case BEHIND -> origin.answer(here, EVICTION_BEHIND);
-            case FULL -> origin.answer(here, NOTHING_TO_EVICT);
+            case FULL -> origin.answer(here, Evicting.NOTHING_TO_EVICT);
         }
         return verdict == Evicting.Verdict.PROCEED;
     }

@@ -1,7 +1,6 @@
 package dev.kvorum.core.replication;
 
 import dev.kvorum.core.command.SpilledAnswer;
-import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.LeaderMessage.Inquiry;
 import dev.kvorum.core.lane.LeaderMessage.Prolonged;
 import dev.kvorum.core.lane.LeaderMessage.Verdict;
@@ -73,11 +72,6 @@ public final class Coordinator implements Settling.Requests {
         reads = new Reads(here, objects, gathers, admission);
         forwards = new Forwards(here, gathers, operations, admission, leading);
         requests = new RequestRouter(here, writes, reads, forwards, leading);
-    }
-
-    /** Sets who hears of the requests for caches. Must be called before the first request. */
-    public void evictBy(Evicting evicting) {
-        admission.evicting = evicting;
     }
 
     public int operationsInFlight() {

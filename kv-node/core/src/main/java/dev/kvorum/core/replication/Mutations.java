@@ -6,7 +6,9 @@ import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.OlderNodes;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.command.Receipts;
+import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.command.WriteRules;
+import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
@@ -192,11 +194,8 @@ final class Mutations {
     }
 
     private Result runProgram(WriteOperation write) {
-        Draft draft = new Draft(
-                new OneKey(write),
-                write.judgedByMs,
-                here,
-                new Effort((bytes, _) -> write.hold(here, heapBytes(write) + bytes)));
+        var effort = new Effort((bytes, _) -> write.hold(here, heapBytes(write) + bytes));
+        Draft draft = new Draft(new OneKey(write), write.judgedByMs, here, effort);
         // A horizon that a wrong clock has left far ahead would fail every watch of an absent key.
         long horizonMs = here.horizons.ms(write.shard);
         ClientReply reply = draft.run(write.request, horizonMs > write.judgedByMs ? 0 : horizonMs);
@@ -204,6 +203,12 @@ final class Mutations {
             return new Result.Refused(failed);
         }
         KvObject object = draft.changed().get(write.key());
+        if (!write.key().isHidden()
+                && here.evicting.isFull(write.key())
+                && !here.evicting.admits(
+                        write.key(), Shrinking.judge(write.request, effort, draft.changed(), _ -> write.base, null))) {
+            return new Result.Refused(Evicting.NOTHING_TO_EVICT);
+        }
         return object == null ? new Result.Unchanged(reply) : new Result.Written(object, reply);
     }
 

@@ -41,7 +41,8 @@ final class TransactionCodec {
             }
             case Prepare prepare -> {
                 out.putByte(PREPARE).putLong(prepare.stamp()).putLong(prepare.time());
-                out.putEnum(prepare.use()).putByte(prepare.keepsOwnSlot() ? 1 : 0);
+                prepare.growth().write(out);
+                out.putByte(prepare.keepsOwnSlot() ? 1 : 0);
                 Changes.write(prepare.changes(), out);
             }
             case Commit _ -> out.putByte(COMMIT);
@@ -63,13 +64,7 @@ final class TransactionCodec {
                         in.getByte() != 0,
                         Bootstrap.readList(in, 2, Key::read));
             case PREPARE ->
-                new Prepare(
-                        attempt,
-                        in.getLong(),
-                        in.getLong(),
-                        in.getEnum(DiskUse.values()),
-                        in.getByte() != 0,
-                        Changes.read(in));
+                new Prepare(attempt, in.getLong(), in.getLong(), Growth.read(in), in.getByte() != 0, Changes.read(in));
             case COMMIT -> new Commit(attempt);
             case ABORT -> new Abort(attempt);
             case ASK -> new Ask(attempt);

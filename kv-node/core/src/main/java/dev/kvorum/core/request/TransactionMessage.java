@@ -50,7 +50,7 @@ public sealed interface TransactionMessage {
      * @param keepsOwnSlot whether the locks in the coordinator's slot stay until the decision
      */
     record Prepare(
-            AttemptId attempt, long stamp, long time, DiskUse use, boolean keepsOwnSlot, Map<Key, KvObject> changes)
+            AttemptId attempt, long stamp, long time, Growth growth, boolean keepsOwnSlot, Map<Key, KvObject> changes)
             implements TransactionMessage {
 
         @Override

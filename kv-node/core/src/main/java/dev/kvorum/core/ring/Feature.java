@@ -75,6 +75,8 @@ public enum Feature {
     GATHERED_REPORTS(17),
     /** Published messages carry vector clocks, by which their receivers keep each client's order. */
     ORDERED_MESSAGES(18),
+    /** The transactions of consumers may add a little to full disks and buckets in all their shards. */
+    CONSUMER_ALLOWANCE(18),
     /** A write is applied only if the client's node has memory for its reply, and the journal for its record. */
     REPLY_ROOM(18),
     /** The parts of a write's streamed list are read from the node that has written them, whoever leads the shard. */

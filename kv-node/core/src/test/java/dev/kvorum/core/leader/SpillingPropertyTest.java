@@ -3,12 +3,15 @@ package dev.kvorum.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.HeapScratch;
+import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.command.Spill;
+import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader that may keep only a few pages in memory answers as one does that keeps all. */
 class SpillingPropertyTest {
@@ -143,6 +147,46 @@ class SpillingPropertyTest {
         assertThat(runLong("COPY key {key}copy")).isEqualTo(Spill.NO_ROOM);
         assertThat(spilling.exec(1, List.of(ThreeLanes.command("EXISTS {key}copy"))))
                 .containsExactly(Answer.ZERO);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"COPY key {key}copy", "SUNIONSTORE {key}copy key key", "SORT key ALPHA STORE {key}copy"})
+    void damagedFileFailsItsCommandWithoutAnEffect(String line) {
+        fill(5_000);
+        keepInMemory(3_000);
+        spilling.disks.get(0).damagesScratch = true;
+        assertThat(runLong(line).toString()).contains("NOT_APPLIED", "damaged");
+        assertThat(spilling.exec(1, List.of(ThreeLanes.command("EXISTS {key}copy"))))
+                .containsExactly(Answer.ZERO);
+    }
+
+    @Test
+    void damagedPartOfAnAnswerIsNotShown() {
+        spilling.exec(1, List.of(ThreeLanes.command("RPUSH key" + " element".repeat(4_000))));
+        keepInMemory(3_000);
+        spilling.disks.get(0).damagesScratch = true;
+        var ran = (ClientReply.Ran) runLong("LRANGE key 0 -1");
+        var answer = (Answer.Streamed) ((ClientReply.Answered) ran.steps().getFirst()).answer();
+        assertThat(spilling.part(1, answer, answer.parts().getFirst())).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SPOP key 3000", "SPOP key 3000 & SMOVE key {key}taken mine & DEL {key}old"})
+    void removalThatSpillsIsStagedOnFullDisks(String lines) {
+        fill(5_000);
+        runLong("SADD key mine");
+        keepInMemory(3_000);
+        IntStream.range(0, 3).forEach(node -> spilling.tell(node, new ReplicationInput.DiskFull()));
+        spilling.run(3_000);
+
+        List<Operation> steps = new ArrayList<>(List.of(MAKES_IT_LONG));
+        Stream.of(lines.split(" & ", -1)).map(ThreeLanes::command).forEach(steps::addFirst);
+        spilling.exec(1, steps);
+        spilling.run(8_000);
+
+        assertThat(spilling.disks.get(2).objects.keySet()).anyMatch(Orphans::isAnchor);
+        assertThat(spilling.strayPages(2)).isEmpty();
+        assertThat(runLong("COPY key {key}copy").toString()).contains("STORAGE_FULL");
     }
 
     @Test

@@ -1,10 +1,16 @@
 package dev.kvorum.core.lane.state;
 
+import dev.kvorum.core.command.Shrinking;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.Room;
+import dev.kvorum.core.request.DiskUse;
+import dev.kvorum.core.request.Growth;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.KvObject;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows whose disks are full: this node's from the shell, a peer's from its refusals. A full node cannot store the
@@ -24,6 +30,10 @@ public final class FullDisks {
     /** How long a peer counts as full after its last refusal. A full peer refuses several probes in this time. */
     private static final int BELIEVED_MS = Links.SILENT_MS;
 
+    /** For each lane. The smallest reserve holds this for all lanes of several leaders. */
+    private static final int ALLOWANCE_BYTES = 4 << 20;
+
+    private final Allowance allowance = new Allowance();
     private final NodeId self;
     private final TreeMap<NodeId, Long> fullUntilMs = new TreeMap<>();
     private long anyFullUntilMs = Long.MIN_VALUE;
@@ -76,6 +86,20 @@ public final class FullDisks {
     public boolean isFull(NodeId node, long nowMs) {
         return isAnyFull(nowMs)
                 && (node.equals(self) ? isOwnFull() : nowMs < fullUntilMs.getOrDefault(node, Long.MIN_VALUE));
+    }
+
+    /** Whether a leader that depends on a full disk may decide such a write. */
+    public boolean admits(Growth growth) {
+        return growth.use() == DiskUse.READS || (!isExhausted() && allowance.admits(growth, ALLOWANCE_BYTES));
+    }
+
+    /** The former object is null if it was not looked up, which a leader always does. */
+    public void onStoring(Key key, @Nullable KvObject former, KvObject object, long nowMs) {
+        if (!isAnyFull(nowMs)) {
+            allowance.reset();
+        } else if (former != null && allowance.isInUse()) {
+            allowance.onStoring(Shrinking.sizeBytes(key, object) - Shrinking.sizeBytes(key, former));
+        }
     }
 
     /** Whether this node cannot even store a deletion. */

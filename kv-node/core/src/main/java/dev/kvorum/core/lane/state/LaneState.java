@@ -3,6 +3,7 @@ package dev.kvorum.core.lane.state;
 import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.command.Host;
 import dev.kvorum.core.explain.Explanations;
+import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.Pace;
@@ -51,6 +52,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final Clocks clocks = new Clocks();
     public final Charges charges = new Charges();
     public Audience audience = Audience.NOBODY;
+    public Evicting evicting = (_, _) -> Evicting.Verdict.PROCEED;
     public final Homes homes;
     public final Links links = new Links(this);
     public final Horizons horizons = new Horizons();

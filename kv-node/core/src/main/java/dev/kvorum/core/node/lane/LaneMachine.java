@@ -126,7 +126,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         purge = new BucketPurge(here, objects, settling);
         expired = new ExpiredValues(here, objects, coordinator::submitOwn);
         eviction = new Eviction(here, objects, coordinator::submitOwn);
-        coordinator.evictBy(eviction);
+        here.evicting = eviction;
         departures = new Departures(here, settling, lane, strays, leaders::owesRepliesBefore);
         watching = new Watching(here, leaders);
         messages = new MessageRouting(this);

@@ -75,6 +75,7 @@ final class ObjectRouting implements LocalObjects.Listener {
 
     @Override
     public void onStoring(Key key, @Nullable KvObject former, KvObject object) {
+        machine.here.disks.onStoring(key, former, object, machine.here.nowMs());
         machine.eviction.onStoring(key, former, object);
         machine.removal.onStoring(key, object);
         machine.purge.onStoring(key, object);
