@@ -1,5 +1,6 @@
 package dev.kvorum.core.removal;
 
+import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
@@ -121,8 +122,10 @@ final class Sweep {
     }
 
     void onPage(Scanned page, PageDeletion pages) {
-        long bytes = StoredObject.sizeBytes(page.objects());
-        here.throttle.spend(bytes, askedMs, here.nowMs());
+        if (2 * page.objects().stream().filter(this::isDeadOrNewPage).count()
+                <= page.objects().size()) {
+            here.throttle.spend(StoredObject.sizeBytes(page.objects()), askedMs, here.nowMs());
+        }
         questionId = 0;
         after = page.cursor();
         isRead = after == null;
@@ -130,6 +133,16 @@ final class Sweep {
         if (batch.size() >= (isRead ? 1 : BATCH_KEYS) || batchBytes >= BATCH_BYTES) {
             ask(SweepStep.Stage.CONFIRM);
         }
+    }
+
+    /**
+     * These are not throttled. Each collection leaves several tombstones, and new pages lie at the end of their slot, so
+     * a sweep that yields to busy writers would never reach that end.
+     */
+    private boolean isDeadOrNewPage(StoredObject stored) {
+        KvObject object = stored.object();
+        return Orphans.pageOf(stored.key()) != null
+                && (object.valueBytes() == 0 || Hlc.millis(object.highestHlc()) > horizonMs + leadMs);
     }
 
     private void sort(StoredObject stored, PageDeletion pages) {
