@@ -136,8 +136,8 @@ final class Sweep {
     }
 
     /**
-     * These are not throttled. Each collection leaves several tombstones, and new pages lie at the end of their slot, so
-     * a sweep that yields to busy writers would never reach that end.
+     * These are not throttled. Each collection leaves several tombstones, and new pages lie at the end of their slot,
+     * so a sweep that yields to busy writers would never reach that end.
      */
     private boolean isDeadOrNewPage(StoredObject stored) {
         KvObject object = stored.object();

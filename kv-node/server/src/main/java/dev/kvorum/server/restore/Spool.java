@@ -33,7 +33,7 @@ final class Spool implements AutoCloseable {
 
     private final FileChannel entries;
 
-    /** Each entry's offset and length, the checksums of its beginning and of all of it, and then a checksum of these. */
+    /** Each entry's offset and length, the checksums of its beginning and of all of it, and one of these four. */
     private final FileChannel places;
 
     private final DataOutputStream entriesOut;
