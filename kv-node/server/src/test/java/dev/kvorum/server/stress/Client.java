@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** One RESP or HTTP connection. Of its answers it keeps only the errors and the ids of {@link Jobs}, because they may have gigabytes in sum. */
+/** One RESP or HTTP connection. Answers may have gigabytes, so it keeps only errors and the ids of {@link Jobs}. */
 final class Client implements AutoCloseable {
 
     static final int RESP = 6379;
