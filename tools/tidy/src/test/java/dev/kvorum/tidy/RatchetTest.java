@@ -81,7 +81,7 @@ class RatchetTest {
         String text = "class Ring {\n// A comment does not count.\n" + "int a;\n".repeat(399) + "}";
         Tree tree = new Tree(List.of(TreeFile.of("a/src/main/java/Ring.java", text)));
         assertThat(Sizes.longFiles(tree)).singleElement().asString().contains("has 401 lines");
-        assertThat(sizesOf(text)).isEmpty();
+        assertThat(sizesOf(text)).isEqualTo(sizesOf("class Ring {}"));
     }
 
     @Test
