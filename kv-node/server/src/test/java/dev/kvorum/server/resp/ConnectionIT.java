@@ -92,6 +92,15 @@ class ConnectionIT {
     }
 
     @Test
+    void aPipelineThatEndsInALargeCommandCanBeRepeatedAtOnce() {
+        refuseJobs();
+        String large = "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$500000\r\n" + "x".repeat(500_000) + "\r\n";
+
+        assertThat(client.send("HSET job f v\r\n" + large).readThrough(BEHIND)).startsWith("-OOM");
+        assertThat(ask(client, "SET k v")).isEqualTo("+OK\r\n");
+    }
+
+    @Test
     void noWriteRunsBehindOneForWhichTheParserHadNoMemory() {
         settings.budget().clients().add(settings.budget().clients().mostBytes() / 5 * 4);
         client.send("*3\r\n$3\r\nSET\r\n$3\r\njob\r\n$2000000\r\n" + "x".repeat(2_000_000) + "\r\nRPUSH q 1\r\n");

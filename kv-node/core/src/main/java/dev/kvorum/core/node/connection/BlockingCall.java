@@ -65,9 +65,7 @@ public final class BlockingCall {
     }
 
     void abandon() {
-        if (!isOver && command.isInDoubt()) {
-            pipeline.inFlight().onDoubt();
-        }
+
         becomeOver();
     }
 
@@ -106,7 +104,7 @@ public final class BlockingCall {
 
     private void submit(ClientRequest request) {
         long startNs = shell.nowNs();
-        pipeline.submitTry(request, reply -> {
+        pipeline.submitTry(request, command.isInDoubt(), reply -> {
             workedNs += shell.nowNs() - startNs;
             if (request.id() != null && BlockedCommand.leavesReceipt(reply)) {
                 release(Programs.release(request), RELEASE_ATTEMPTS);

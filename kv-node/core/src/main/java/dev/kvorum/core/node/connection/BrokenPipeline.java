@@ -18,7 +18,10 @@ final class BrokenPipeline {
     private static final int PAUSES_BETWEEN_PIECES = 5;
 
     private static final int PAUSES_UNTIL_CLOSING = 20;
-    private static final int MIN_MS_UNTIL_CLOSING = 1_000;
+
+    /** Even where no pause is awaited, bytes that have waited in the socket get so long to arrive. */
+    private static final int CATCH_UP_MS = 20;
+
     private static final String DETAIL =
             "this command was not run, because an earlier write of its pipeline has failed";
 
@@ -37,6 +40,7 @@ final class BrokenPipeline {
     private boolean isCatchingUp;
     private long silentSinceMs;
     private long brokeAtMs;
+    private long resumedAtMs;
     private long waitedMs;
     private @Nullable Runnable cancelTimer;
 
@@ -93,7 +97,8 @@ final class BrokenPipeline {
     /** Whether the client has kept the pipeline open for too long, as the many callers of a shared connection do. */
     boolean isEndless() {
         return awaitsPause()
-                && waitedMs > Math.max(MIN_MS_UNTIL_CLOSING, (long) PAUSES_UNTIL_CLOSING * shell.pipelinePauseMs());
+                && shell.pipelinePauseMs() > 0
+                && waitedMs > (long) PAUSES_UNTIL_CLOSING * shell.pipelinePauseMs();
     }
 
     /** Bytes arrive behind commands that have not begun, so they belong to the same pipeline. */
@@ -109,6 +114,7 @@ final class BrokenPipeline {
             hasNewErrors = false;
             waitedMs += awaitsPause() ? nowMs - Math.max(silentSinceMs, brokeAtMs) : 0;
             isOn = awaitsPause() || replies.removed() < lastError || unsentBytes > 0;
+            isCatchingUp &= nowMs - resumedAtMs < CATCH_UP_MS;
         }
         arrivesInPieces = isOn || !replies.isEmpty();
         restartPause(nowMs);
@@ -117,6 +123,7 @@ final class BrokenPipeline {
     /** The time in which the node did not read was no pause of the client, whose bytes may have waited meanwhile. */
     void onReadingAgain(long nowMs) {
         isCatchingUp = isOn;
+        resumedAtMs = nowMs;
         restartPause(nowMs);
     }
 

@@ -19,6 +19,10 @@ final class InFlight {
     static final Failed STOPPED =
             Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "this command was not run, because its connection closes");
 
+    /** A write with an unknown outcome has usually been decided or dropped long before this time is over. */
+    private static final int DOUBT_MS = 60_000;
+
+    private final Shell shell;
     private final ReplyMemory memory;
     private final Caller caller;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>(0);
@@ -27,9 +31,10 @@ final class InFlight {
     private boolean isStopped;
     private boolean isResuming;
     private boolean isSuspended;
-    private boolean isInDoubt;
+    private long doubtEndsMs = Long.MIN_VALUE;
 
-    InFlight(ReplyMemory memory, Caller caller) {
+    InFlight(Shell shell, ReplyMemory memory, Caller caller) {
+        this.shell = shell;
         this.memory = memory;
         this.caller = caller;
     }
@@ -59,13 +64,20 @@ final class InFlight {
     void sendNow(Store store, ClientRequest request, Consumer<ClientReply> sink) {
         if (isStopped) {
             sink.accept(STOPPED);
-            return;
+        } else {
+            sendAgain(store, request, sink);
         }
+    }
+
+    /** Only the repetition of a request can tell what it has taken, so that passes even after a stop. */
+    void sendAgain(Store store, ClientRequest request, Consumer<ClientReply> sink) {
         requests++;
         store.submit(request, reply -> {
             requests--;
-            if (isStopped && reply instanceof Failed failed && failed.outcome() == Outcome.UNKNOWN) {
-                isInDoubt |= !request.operation().onlyReads();
+            if (reply instanceof Failed failed
+                    && failed.outcome() == Outcome.UNKNOWN
+                    && !request.operation().onlyReads()) {
+                doubtEndsMs = shell.nowMs() + DOUBT_MS;
             }
             sink.accept(reply);
             resume();
@@ -91,7 +103,7 @@ final class InFlight {
             }
         }
         while (requests == 0 && !listeners.isEmpty()) {
-            listeners.removeFirst().accept(isInDoubt ? Settled.IN_DOUBT : Settled.KNOWN);
+            listeners.removeFirst().accept(shell.nowMs() < doubtEndsMs ? Settled.IN_DOUBT : Settled.KNOWN);
         }
     }
 
@@ -111,8 +123,13 @@ final class InFlight {
         isStopped = true;
     }
 
-    void onDoubt() {
-        isInDoubt = true;
+    /** Counts something else as in flight, until the returned task runs. */
+    Runnable begin() {
+        requests++;
+        return () -> {
+            requests--;
+            resume();
+        };
     }
 
     void whenSettled(Consumer<Settled> listener) {

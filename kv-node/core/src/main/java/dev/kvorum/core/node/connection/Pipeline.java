@@ -87,6 +87,7 @@ public final class Pipeline {
     private long writesBegun;
     private long arrivals;
     private long turnNs;
+    private long answeredNs;
     private int open;
 
     Pipeline(Shell shell, ReplyMemory memory, BrokenPipeline broken, Listener listener) {
@@ -95,12 +96,17 @@ public final class Pipeline {
         this.broken = broken;
         this.listener = listener;
         this.caller = new Caller(shell.gate());
-        this.inFlight = new InFlight(memory, caller);
+        this.inFlight = new InFlight(shell, memory, caller);
     }
 
     /** When the commands that are being carried out were parsed. */
     public long turnNs() {
         return turnNs;
+    }
+
+    /** When the last request was answered, which spares its sink a look at the clock. */
+    public long answeredNs() {
+        return Math.max(answeredNs, turnNs);
     }
 
     public OwnWrites writes() {
@@ -185,6 +191,11 @@ public final class Pipeline {
         }
     }
 
+    /** Lets {@code CLIENT KILL} wait for an effect outside the store, until the returned task runs. */
+    public Runnable beginEffect() {
+        return inFlight.begin();
+    }
+
     public void submitAll(ManyRequests command) {
         unfinished = command;
         resume();
@@ -202,11 +213,12 @@ public final class Pipeline {
     }
 
     /** Submits one try of a blocking command. Its failure does not end the command, and so breaks nothing. */
-    void submitTry(ClientRequest request, Consumer<ClientReply> sink) {
+    void submitTry(ClientRequest request, boolean isRepetition, Consumer<ClientReply> sink) {
         turnNs = shell.nowNs();
         Request one = new Request(
                 request, caller.admit(shell.nowMs()) ? shell : (_, told) -> told.accept(Gate.REFUSAL), sink);
         one.isOrderedWrite = false;
+        one.isRepetition = isRepetition;
         enterAlone(one);
     }
 
@@ -338,6 +350,7 @@ public final class Pipeline {
 
         int weight = 1;
         boolean isOrderedWrite;
+        boolean isRepetition;
         boolean waitsForClient = true;
 
         Request(ClientRequest request, Store store, Consumer<ClientReply> sink) {
@@ -432,7 +445,9 @@ public final class Pipeline {
         }
 
         private void send(Store through, ClientRequest sent, Consumer<ClientReply> told) {
-            if (waitsForClient) {
+            if (isRepetition) {
+                inFlight.sendAgain(through, sent, told);
+            } else if (waitsForClient) {
                 inFlight.send(through, sent, told);
             } else {
                 inFlight.sendNow(through, sent, told);
@@ -442,6 +457,7 @@ public final class Pipeline {
         @Override
         public void accept(ClientReply reply) {
             long nowNs = shell.nowNs();
+            answeredNs = nowNs;
             open -= weight;
             caller.answered(nowNs / 1_000_000, bytes, reply);
             hotRead = hotRead != null && line.equals(hotKey) ? null : hotRead;

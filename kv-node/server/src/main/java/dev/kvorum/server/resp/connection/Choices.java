@@ -1,6 +1,7 @@
 package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.access.User;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.door.BucketName;
@@ -40,6 +41,7 @@ public final class Choices {
     private Options options = Options.NONE;
     private ReplyDetail manner = ReplyDetail.REDIS;
     private boolean namesBucket;
+    private boolean isRead;
 
     Choices(NodeView node, ConnectionAuth visitor) {
         this.node = node;
@@ -68,6 +70,7 @@ public final class Choices {
     /** Forgets what the previous command has chosen for itself. */
     void onCommand() {
         namesBucket = false;
+        isRead = false;
         bucketName = selection.bucket;
         database = selection.database;
         options = standingOptions;
@@ -166,7 +169,17 @@ public final class Choices {
         hasNamedBuckets = true;
     }
 
-    void onKeysUsed(CurrentRing.Bucket bucket) {
+    void onRead() {
+        isRead = true;
+    }
+
+    /** Whether the present command is known to be a read on which no transaction depends. */
+    boolean isLoneRead() {
+        return isRead && !isInTransaction;
+    }
+
+    void onKeysUsed(CurrentRing.Bucket bucket, Operation first) {
+        isRead = first.onlyReads();
         hasPlainCommands |= !namesBucket && bucket.isOneUnit();
     }
 

@@ -3,6 +3,8 @@ package dev.kvorum.server.resp.connection;
 import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.node.connection.Input;
 import dev.kvorum.core.overload.Gate;
+import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.ErrorLines;
@@ -36,6 +38,7 @@ final class CommandReader implements Input {
     private final SocketEvents events;
     private long halfSinceMs;
     private boolean hasProgressed;
+    private boolean isRunning;
 
     CommandReader(RespLoop loop, NetSocketInternal socket, Interpreter commands, Visitors visitors) {
         this.loop = loop;
@@ -73,7 +76,7 @@ final class CommandReader implements Input {
 
     @Override
     public boolean isInCommand() {
-        return parser.isInCommand() || parser.isSkippingUnrefused();
+        return (parser.isInCommand() && !isRunning) || parser.isSkippingUnrefused();
     }
 
     @Override
@@ -205,10 +208,13 @@ final class CommandReader implements Input {
         connection.listening().onCommand();
         connection.choices().onCommand();
         files.beforeCommand();
+        isRunning = true;
         try {
             commands.run(connection, arguments);
         } catch (Refusal refusal) {
             connection.refuse(refusal.line());
+        } finally {
+            isRunning = false;
         }
         if (!machine.runsAlone()) {
             connection.timer().afterCommand();
@@ -219,6 +225,10 @@ final class CommandReader implements Input {
     private void refuseSkipped(String line) {
         String name = parser.skippedName().toLowerCase(Locale.ROOT);
         connection.choices().onCommand();
+        Spec spec = Specs.named(name.toUpperCase(Locale.ROOT));
+        if (spec != null && spec.onlyReads()) {
+            connection.choices().onRead();
+        }
         if (name.equals("auth") || name.equals("hello")) {
             admission.visitor().awaitPassword();
         } else if (name.startsWith("kv.") && line.equals(ErrorLines.NO_ROOM)) {

@@ -64,7 +64,7 @@ final class Exchange {
 
     void noteIfSlow(@Nullable Key key) {
         SlowLog log = responder.shell.loop.node().access().slowLog();
-        long endNs = System.nanoTime();
+        long endNs = responder.machine.pipeline().answeredNs();
         if (log.takes(user, startNs, endNs)) {
             List<String> words = key == null ? List.of(command) : List.of(command, shown(key));
             RespClient client = responder.shell.client;

@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.connection;
 
+import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.node.connection.ConnectionLimits;
 import dev.kvorum.core.node.connection.Input;
@@ -76,7 +77,8 @@ final class LoopShell implements Shell {
         ConnectionAuth visitor = choices.visitor();
         if (visitor.verdict() != Verdict.ADMITTED && visitor.isRevoked()) {
             told.reply(REVOKED);
-        } else if (LibraryFetch.isNeeded(bucketOf(request.key()), request.operation())) {
+        } else if (Programs.isProgram(request.operation())
+                && LibraryFetch.isNeeded(bucketOf(request.key()), request.operation())) {
             CurrentRing.Bucket bucket = founded().bucket(bucketOf(request.key()).name());
             (bucket == null ? store : new LibraryFetch(bucket, loop.budget().clients(), store)).submit(request, told);
         } else {

@@ -94,7 +94,7 @@ public final class Session {
 
     void refuse(String line) {
         loop.meter().refused(line);
-        if (line.startsWith("BUSY ") || line.startsWith("LOADING ")) {
+        if (!choices.isLoneRead() && (line.startsWith("BUSY ") || line.startsWith("LOADING "))) {
             CurrentRing founded = choices.founded();
             CurrentRing.Bucket bucket = founded == null ? null : choices.bucket(founded);
             ErrorCode code = line.startsWith("BUSY ") ? ErrorCode.OVERLOADED : ErrorCode.STARTING;
@@ -157,7 +157,7 @@ public final class Session {
     /** Whether the present command may go on. If not, the gate has refused it. A transaction is admitted as a whole. */
     public boolean admit(CurrentRing.Bucket bucket, Operation first) {
         choices.checkLevels(bucket);
-        choices.onKeysUsed(bucket);
+        choices.onKeysUsed(bucket, first);
         if (isQueueing() && choices.hasOwnOptions()) {
             throw new Refusal("ERR bad_request a command after MULTI has no levels, context, id or explanation"
                     + " of its own; use KV.LEVEL before MULTI, and KV.ONCE or KV.EXPLAIN with EXEC");

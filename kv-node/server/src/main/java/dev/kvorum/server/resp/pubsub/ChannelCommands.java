@@ -11,7 +11,6 @@ import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.redis.KeyPlaces;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
-import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -26,8 +25,6 @@ import dev.kvorum.server.resp.wire.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -111,32 +108,30 @@ public final class ChannelCommands {
             return;
         }
         var message = BrokerMessage.Published.on(channel, arguments.bytes(2));
-        BucketSettings settings = buckets.apply(connection).settings();
-        Consumer<OptionalLong> answer = receivers -> {
+        CurrentRing.Bucket bucket = buckets.apply(connection);
+        Runnable publish = () -> send(connection, bucket, message);
+        if (message.content().length <= Budget.LARGE_VALUE_BYTES) {
+            connection.listening().writeAlone(bucket, publish);
+        } else {
+            Subscriber.of(connection, node).publishWhenLinksAreFree(bucket, message, publish);
+        }
+    }
+
+    private void send(RespConnection connection, CurrentRing.Bucket bucket, BrokerMessage.Published message) {
+        Runnable onSent = connection.pipeline().beginEffect();
+        node.broker().publish(message, connection.loop().context(), receivers -> {
+            onSent.run();
             Reply reply = receivers.isPresent() ? Reply.number(receivers.getAsLong()) : TOO_MANY_MESSAGES;
             if (receivers.isEmpty()) {
-                connection.pipeline().onRefused(settings, Gate.REFUSAL);
+                connection.pipeline().onRefused(bucket.settings(), Gate.REFUSAL);
             }
+            Runnable end = () -> connection.listening().end(reply);
             if (node.broker().isBusy()) {
-                connection
-                        .loop()
-                        .after(
-                                1 + message.sizeBytes() / 16_384,
-                                () -> connection.listening().end(reply));
+                connection.loop().after(1 + message.sizeBytes() / 16_384, end);
             } else {
-                connection.listening().end(reply);
+                end.run();
             }
-        };
-        Runnable publish =
-                () -> node.broker().publish(message, connection.loop().context(), answer);
-        connection
-                .listening()
-                .writeAlone(
-                        buckets.apply(connection),
-                        message.content().length <= Budget.LARGE_VALUE_BYTES
-                                ? publish
-                                : Subscriber.of(connection, node)
-                                        .whenLinksAreFree(buckets.apply(connection), message, publish));
+        });
     }
 
     private void count(RespConnection connection, Arguments arguments) {

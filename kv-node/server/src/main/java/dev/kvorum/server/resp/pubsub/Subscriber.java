@@ -120,13 +120,19 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     }
 
     /**
-     * Returns a task that runs {@code publish} once little waits for the links, or refuses the command after half of
-     * the request timeout. A full link would drop a large message, although its publisher was told of receivers.
+     * Runs {@code publish} in its turn, once little waits for the links, or refuses the command after half of the
+     * request timeout. A full link would drop a large message, although its publisher was told of receivers.
      */
-    Runnable whenLinksAreFree(CurrentRing.Bucket bucket, Published message, Runnable publish) {
+    void publishWhenLinksAreFree(CurrentRing.Bucket bucket, Published message, Runnable publish) {
         unpublished.resize((long) Budget.LARGE_VALUE_COPIES * message.sizeBytes());
-        return () -> publishOrWait(
-                bucket, publish, Clock.nowMs() + connection.loop().config().requestTimeoutMs() / 2);
+        int patienceMs = connection.loop().config().requestTimeoutMs() / 2;
+        connection
+                .machine()
+                .writeAlone(
+                        bucket.settings(), () -> publishOrWait(bucket, publish, Clock.nowMs() + patienceMs), failed -> {
+                            unpublished.release();
+                            connection.listening().fail(bucket, failed);
+                        });
     }
 
     private void publishOrWait(CurrentRing.Bucket bucket, Runnable publish, long untilMs) {
@@ -217,9 +223,11 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     @Override
     public void onSynced() {
-        Runnable reply = Objects.requireNonNull(whenSynced);
+        Runnable reply = whenSynced;
         whenSynced = null;
-        reply.run();
+        if (reply != null) {
+            reply.run();
+        }
     }
 
     @Override
@@ -227,6 +235,8 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         broker.onTooSlow();
         leave();
         connection.tell(Connection::expel);
+        // The broker has forgotten this client, and would leave its SUBSCRIBE unanswered.
+        onSynced();
     }
 
     @Override
