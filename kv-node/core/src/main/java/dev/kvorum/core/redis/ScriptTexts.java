@@ -9,10 +9,10 @@ import java.util.HexFormat;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The scripts that a node remembers for one bucket, by their SHA-1. It may forget any at any time. */
+/** The scripts that a node remembers for one bucket, by their SHA-1. */
 public interface ScriptTexts {
 
-    /** Remembers the script, and returns its SHA-1. */
+    /** Keeps a script for {@code SCRIPT LOAD}, and returns its SHA-1. */
     String add(byte[] text);
 
     byte @Nullable [] get(String sha);

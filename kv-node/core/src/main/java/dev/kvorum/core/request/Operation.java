@@ -16,7 +16,7 @@ public sealed interface Operation {
         return this;
     }
 
-    /** The bytes of values that the operation carries; for a program also those of its keys. */
+    /** The bytes of values that the operation carries; for a program also those of its keys, and each script once. */
     default long sizeBytes() {
         return switch (this) {
             case Read _, Delete _, Expire _, Add _ -> 0;
@@ -32,7 +32,8 @@ public sealed interface Operation {
                                 .sum()
                         + program.watched.stream()
                                 .mapToLong(each -> each.key().bytes().length)
-                                .sum();
+                                .sum()
+                        - SharedTexts.repeatedBytes(program.steps);
         };
     }
 

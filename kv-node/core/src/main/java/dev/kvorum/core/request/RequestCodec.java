@@ -52,6 +52,9 @@ public final class RequestCodec {
     private static final int PARTICIPATED = 10;
     private static final int NO_ROOM = 11;
 
+    /** Up to this size, a fingerprint covers the text of each call, so that receipts from below level 18 match. */
+    private static final int MAX_HASHED_REPEATS_BYTES = 1 << 20;
+
     private RequestCodec() {}
 
     public static void write(ClientRequest request, WireWriter out) {
@@ -85,7 +88,13 @@ public final class RequestCodec {
     public static long fingerprint(ClientRequest request) {
         WireWriter out = new WireWriter();
         request.key().write(out);
-        writeOperation(essence(request.operation()), RESULT_ONLY, out);
+        Operation essence = essence(request.operation());
+        if (essence instanceof Operation.Program program
+                && SharedTexts.repeatedBytes(program.steps()) <= MAX_HASHED_REPEATS_BYTES) {
+            writeProgram(program, null, out.putByte(PROGRAM));
+        } else {
+            writeOperation(essence, RESULT_ONLY, out);
+        }
         return RequestId.hash(out).getLong();
     }
 
@@ -124,17 +133,21 @@ public final class RequestCodec {
             case Operation.Add(long amount) -> out.putByte(ADD | mark).putLong(amount);
             case Operation.Append(byte[] tail) -> out.putByte(APPEND | mark).putBytes(tail);
             case Operation.WithPrevious(Operation.Write write) -> writeOperation(write, 0, out);
-            case Operation.Call call -> CallCodec.write(call, out.putByte(CALL));
-            case Operation.Program program -> writeProgram(program, out.putByte(PROGRAM));
+            case Operation.Call call -> CallCodec.write(call, null, out.putByte(CALL));
+            case Operation.Program program -> writeProgram(program, new SharedTexts(), out.putByte(PROGRAM));
             case Operation.Participate(var message) -> TransactionCodec.write(message, out.putByte(PARTICIPATE));
         }
     }
 
-    private static void writeProgram(Operation.Program program, WireWriter out) {
+    private static void writeProgram(Operation.Program program, @Nullable SharedTexts texts, WireWriter out) {
         out.putVar(program.steps().size());
         for (Step step : program.steps()) {
             step.key().write(out);
-            writeOperation(step.operation(), RESULT_ONLY, out);
+            if (step.operation() instanceof Operation.Call call) {
+                CallCodec.write(call, texts, out.putByte(CALL));
+            } else {
+                writeOperation(step.operation(), RESULT_ONLY, out);
+            }
         }
         out.putVar(program.watched().size());
         for (Watched watched : program.watched()) {
@@ -167,10 +180,12 @@ public final class RequestCodec {
     }
 
     private static Operation.Program readProgram(WireReader in) {
+        var texts = new SharedTexts();
         List<Step> steps = new ArrayList<>();
         for (int left = in.getCount(4); left > 0; left--) {
             Key key = Key.read(in);
-            Operation operation = readOperation(in.getByte(), in);
+            int tag = in.getByte();
+            Operation operation = tag == CALL ? CallCodec.read(in, texts) : readOperation(tag, in);
             // One object fewer for each step of a large transaction.
             boolean isNamed = operation instanceof Operation.Call call
                     && !call.keys().isEmpty()
@@ -189,7 +204,7 @@ public final class RequestCodec {
             return new Operation.Read();
         }
         if (tag == CALL) {
-            return CallCodec.read(in);
+            return CallCodec.read(in, new SharedTexts());
         }
         if (tag == PARTICIPATE) {
             return new Operation.Participate(TransactionCodec.readMessage(in));

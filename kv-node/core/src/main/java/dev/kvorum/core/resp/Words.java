@@ -112,6 +112,9 @@ public record Words(List<byte[]> all, int protocol, long sizeBytes) {
 
     /** The same words in few objects, for a command that is kept for long. */
     public Words packed() {
+        if (all instanceof ScriptWords script) {
+            return ScriptWords.of(script.withSha().packed(), script.text());
+        }
         if (!PackedWords.isWorthIt(size(), sizeBytes)) {
             return this;
         }

@@ -77,6 +77,8 @@ public enum Feature {
     ORDERED_MESSAGES(18),
     /** The transactions of consumers may add a little to full disks and buckets in all their shards. */
     CONSUMER_ALLOWANCE(18),
+    /** A transaction carries the text of a script once, and all nodes keep the scripts that were loaded. */
+    SHARED_SCRIPTS(18),
     /** A write is applied only if the client's node has memory for its reply, and the journal for its record. */
     REPLY_ROOM(18),
     /** The parts of a write's streamed list are read from the node that has written them, whoever leads the shard. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,13 +25,16 @@ public final class NodeScripts {
 
     private static final ThreadLocal<LuaEngine> OF_WORKER = ThreadLocal.withInitial(LuaEngine::new);
 
-    private final TextCache texts = new TextCache();
+    private final TextCache texts = new TextCache(Runtime.getRuntime().maxMemory() / 16);
     private final Map<WorkerTask, Integer> running = new ConcurrentHashMap<>();
     private volatile String refusal = "LOADING the script engine is starting; try again";
     private @Nullable CompletableFuture<Void> started;
 
-    /** Starts Lua on a thread of its own, once any bucket allows scripts. The result never fails. */
+    /** Starts Lua on a thread of its own, once any bucket allows scripts, and forgets the texts of deleted buckets. The result never fails. */
     public synchronized Future<Void> prepare(List<BucketSettings> buckets, Context waiting) {
+        IntStream.range(0, buckets.size())
+                .filter(number -> buckets.get(number).isDeleted())
+                .forEach(texts::forget);
         if (started == null && buckets.stream().anyMatch(BucketSettings::scripts)) {
             started = CompletableFuture.runAsync(
                     this::start, Thread.ofPlatform().name("lua-start").daemon()::start);
@@ -46,6 +50,10 @@ public final class NodeScripts {
             LOG.error("cannot load Lua's native library, so this node refuses scripts", failure);
             refusal = "ERR this node cannot load the script engine; see its log";
         }
+    }
+
+    public TextCache texts() {
+        return texts;
     }
 
     public ScriptTexts texts(int bucket) {

@@ -3,6 +3,7 @@ package dev.kvorum.server.value;
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.SharedTexts;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
@@ -26,6 +27,7 @@ public final class TransactionKeys {
     private final CurrentRing.Bucket bucket;
     private final Bounds bounds;
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
+    private final SharedTexts texts = new SharedTexts();
     private int steps;
     private int words;
     private int sizeBytes;
@@ -110,7 +112,7 @@ public final class TransactionKeys {
     }
 
     private void count(Step step) {
-        int bytes = bytesOf(step);
+        int bytes = bytesOf(step) - texts.repeatedBytes(step.operation());
         keys.addAll(step.namedKeys());
         if (keys.size() > bounds.keys() || steps == bounds.steps() || sizeBytes + bytes > bounds.changeBytes()) {
             throw tooLarge(bounds);

@@ -29,12 +29,14 @@ class ScriptsIT extends OnRealNodes {
         nodes.buckets.add(BucketSettings.named("locks").with(new BucketTraits(false, false, 10_240, true)));
         nodes.buckets.add(BucketSettings.led("slots").with(new BucketTraits(false, true, 10_240, true)));
         nodes.foundAll();
-        nodes.awaitFeature(Feature.EXTENDED_COMMANDS);
+        nodes.awaitFeature(Feature.SHARED_SCRIPTS);
         nodes.awaitFirstHomes();
         LoopbackNodes.awaitTrue(
                 "the slot has a leader", () -> ask(0, "redis", "EXISTS|n").equals(":0"));
         assertThat(ask(0, "default", "EVAL|return 1|0")).contains("scripts: true");
         aScriptThatOneNodeLoadedRunsThroughAll();
+        aTransactionCountsALoadedScriptOnce();
+        otherTextsNeitherDisplaceALoadedScriptNorHalveATransaction();
         anErrorKeepsEarlierWritesAndALimitDiscardsAll();
         aKilledScriptHasNoEffect();
         aCommandMayHaveVeryManyArguments();
@@ -42,6 +44,7 @@ class ScriptsIT extends OnRealNodes {
         List.of("redis", "locks", "slots").forEach(this::aLibraryBelongsToItsBucketAtEveryNode);
         someThingsNeedOneSlot();
         aScriptListsKeysAndWaitCountsTheirReplicas();
+        aNodeThatStartsCopiesTheLoadedScripts();
         librariesOutlastARestartOfAllNodes();
     }
 
@@ -99,9 +102,8 @@ class ScriptsIT extends OnRealNodes {
     private void aScriptThatOneNodeLoadedRunsThroughAll() {
         assertThat(ask(0, "redis", "EVALSHA|" + SHA + "|1|n")).startsWith("-NOSCRIPT");
         assertThat(ask(0, "redis", "SCRIPT|LOAD|return (")).startsWith("-ERR Error compiling");
+        assertThat(ask(0, "redis", "SCRIPT|LOAD|" + COUNT)).endsWith(SHA);
         for (int node = 0; node < 3; node++) {
-            // The load is repeated, because a new home would not know the script.
-            assertThat(ask(0, "redis", "SCRIPT|LOAD|" + COUNT)).endsWith(SHA);
             assertThat(ask(node, "redis", "MULTI", "SCRIPT|EXISTS|" + SHA, "EVALSHA|" + SHA + "|1|n", "EXEC"))
                     .isEqualTo("*2 *1 :1 :" + (node + 1));
         }
@@ -109,6 +111,37 @@ class ScriptsIT extends OnRealNodes {
         assertThat(ask(0, "redis", "INFO|memory")).contains("number_of_cached_scripts:2");
         assertThat(ask(0, "redis", "SCRIPT|FLUSH")).isEqualTo("+OK");
         assertThat(ask(0, "redis", "EVALSHA|" + SHA + "|1|n")).startsWith("-NOSCRIPT");
+    }
+
+    private void aTransactionCountsALoadedScriptOnce() {
+        String text = " ".repeat(100_000) + COUNT;
+        ask(0, "redis", "SCRIPT|LOAD|" + text);
+        String calls = ("EVALSHA|" + ScriptTexts.sha(text.getBytes(UTF_8)) + "|1|calls;").repeat(300);
+        for (int node = 0; node < 3; node++) {
+            assertThat(ask(node, "redis", ("MULTI;" + calls + "KV.ONCE|calls|EXEC").split(";", -1)))
+                    .endsWith(":299 :300");
+        }
+    }
+
+    private void otherTextsNeitherDisplaceALoadedScriptNorHalveATransaction() {
+        ask(0, "redis", "SCRIPT|LOAD|" + COUNT, "EVAL|return 5|0");
+        assertThat(ask(1, "redis", "MULTI", "EVALSHA|" + "0".repeat(40) + "|0", "EXEC"))
+                .startsWith("*1 -NOSCRIPT");
+        for (int number = 0; number < 45; number++) {
+            ask(0, "redis", "EVAL|" + " ".repeat(100_000) + "return " + number + "|0");
+        }
+        assertThat(ask(0, "redis", "MULTI", "INCR|both", "EVALSHA|" + SHA + "|1|both", "EXEC"))
+                .isEqualTo("*2 :1 :2");
+        String evicted = ScriptTexts.sha("return 5".getBytes(UTF_8));
+        assertThat(ask(1, "redis", "MULTI", "INCR|both", "EVALSHA|" + evicted + "|0", "EXEC"))
+                .startsWith("-EXECABORT");
+    }
+
+    private void aNodeThatStartsCopiesTheLoadedScripts() throws Exception {
+        nodes.stop(2);
+        nodes.startAgain(2);
+        LoopbackNodes.awaitTrue(
+                "it has both", () -> nodes.server(2).process().scripts().textCount() == 2);
     }
 
     private void anErrorKeepsEarlierWritesAndALimitDiscardsAll() {

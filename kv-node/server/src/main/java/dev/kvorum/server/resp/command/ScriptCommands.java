@@ -9,8 +9,10 @@ import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.ScriptWords;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Need;
@@ -19,16 +21,17 @@ import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.tools.ClusterScripts;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.script.NodeScripts;
+import dev.kvorum.server.script.TextCache;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Remembers the scripts that pass this node, and forwards their texts in place of their SHA-1. An unknown SHA-1 goes to
- * the home as it is, because the script may have been loaded there through another node. With {@code crossSlot}, all
- * nodes are asked for it first.
+ * Remembers the scripts that pass this node, and forwards their texts in place of their SHA-1. All nodes are asked for
+ * an unknown SHA-1. If none has it, or below feature level 16, it goes to the home as it is.
  */
 final class ScriptCommands {
 
@@ -63,7 +66,9 @@ final class ScriptCommands {
             cluster.kill(connection, bucket.number());
         } else if (isKill(words) && !connection.session().isQueueing() && scripts.kill(bucket.number())) {
             connection.session().reply(Reply.of(Answer.OK));
-        } else if (words.is(0, "SCRIPT") && bucket.crossSlot()) {
+        } else if (words.is(0, "SCRIPT") && words.is(1, "LOAD") && words.size() == 3) {
+            load(connection, bucket, words);
+        } else if (words.is(0, "SCRIPT") && asksAllNodes(connection, bucket)) {
             scriptOfCluster(connection, bucket, words);
         } else if (words.is(0, "SCRIPT")) {
             script(connection, bucket, words);
@@ -76,9 +81,18 @@ final class ScriptCommands {
         } else if (words.get(1).length > BucketTraits.MAX_PAIR_BYTES) {
             connection.refuse("ERR value_too_large a script has at most " + BucketTraits.MAX_PAIR_BYTES + " bytes");
         } else {
-            scripts.texts(bucket.number()).add(words.get(1));
-            forward(connection, bucket, words);
+            String sha = ScriptTexts.sha(words.get(1));
+            eval(connection, bucket, words, sha, scripts.texts().cache(bucket.number(), sha, words.get(1)));
         }
+    }
+
+    private static boolean asksAllNodes(RespConnection connection, CurrentRing.Bucket bucket) {
+        return bucket.crossSlot() || has(connection, Feature.CROSS_SLOT);
+    }
+
+    private static boolean has(RespConnection connection, Feature feature) {
+        CurrentRing founded = connection.choices().founded();
+        return founded != null && founded.has(feature);
     }
 
     private static boolean isKill(Words words) {
@@ -108,10 +122,28 @@ final class ScriptCommands {
 
     private void withText(RespConnection connection, CurrentRing.Bucket bucket, Words words, int shaAt, Runnable rest) {
         String sha = words.text(shaAt);
-        if (bucket.crossSlot() && scripts.texts(bucket.number()).get(sha) == null) {
+        if (asksAllNodes(connection, bucket) && scripts.texts(bucket.number()).get(sha) == null) {
             cluster.fetch(connection, bucket.number(), sha, words.sizeBytes(), rest);
         } else {
             rest.run();
+        }
+    }
+
+    /** The home compiles the script, and answers. */
+    private void load(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
+        TextCache texts = scripts.texts();
+        byte[] text = words.get(2);
+        String sha = ScriptTexts.sha(text);
+        boolean isNew = !texts.isLoaded(bucket.number(), sha);
+        if (!texts.load(bucket.number(), sha, text)) {
+            connection.refuse(
+                    "ERR value_too_large the loaded scripts of bucket " + bucket.name() + " may have "
+                            + texts.maxLoadedBytes(bucket.number())
+                            + " bytes together: use SCRIPT FLUSH, and pass values as arguments instead of loading a script for each");
+        } else if (isNew && has(connection, Feature.SHARED_SCRIPTS)) {
+            cluster.load(connection, bucket.number(), text, () -> forward(connection, bucket, words));
+        } else {
+            forward(connection, bucket, words);
         }
     }
 
@@ -119,12 +151,21 @@ final class ScriptCommands {
         if (words.is(1, "EXISTS") && words.size() > 2) {
             List<String> shas =
                     IntStream.range(2, words.size()).mapToObj(words::text).toList();
-            cluster.exists(connection, bucket.number(), shas);
+            ScriptTexts texts = scripts.texts(bucket.number());
+            if (shas.stream().allMatch(sha -> texts.get(sha) != null)) {
+                connection.session().reply(Reply.of(texts.exists(words)));
+            } else {
+                cluster.exists(connection, bucket.number(), shas);
+            }
         } else if (words.is(1, "SHOW") && words.size() == 3) {
             withText(connection, bucket, words, 2, () -> script(connection, bucket, words));
         } else if (words.is(1, "FLUSH")
                 && scripts.texts(bucket.number()).flush(words).equals(Answer.OK)) {
-            cluster.flush(connection, bucket.number());
+            if (bucket.crossSlot()) {
+                cluster.flush(connection, bucket.number());
+            } else {
+                cluster.flush(connection, bucket.number(), () -> forward(connection, bucket, words));
+            }
         } else {
             script(connection, bucket, words);
         }
@@ -132,15 +173,26 @@ final class ScriptCommands {
 
     private void evalsha(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
         byte[] text = scripts.texts(bucket.number()).get(words.text(1));
-        List<byte[]> all = new ArrayList<>(words.all());
         if (text != null) {
-            all.set(0, words.name().replace("SHA", "").getBytes(UTF_8));
-            all.set(1, text);
+            eval(connection, bucket, words, words.text(1).toLowerCase(Locale.ROOT), text);
         } else if (connection.choices().options().id() != null) {
             // A receipt holds a hash of the words, so all attempts must travel in the same form.
             throw Scripts.unknown();
+        } else {
+            forward(connection, bucket, words);
         }
-        forward(connection, bucket, new Words(all, words.protocol()));
+    }
+
+    private static void eval(
+            RespConnection connection, CurrentRing.Bucket bucket, Words words, String sha, byte[] text) {
+        boolean isShared = has(connection, Feature.SHARED_SCRIPTS);
+        List<byte[]> all = new ArrayList<>(words.all());
+        if (words.name().contains("SHA")) {
+            all.set(0, words.name().replace("SHA", "").getBytes(UTF_8));
+        }
+        all.set(1, isShared ? sha.getBytes(UTF_8) : text);
+        var call = new Words(all, words.protocol());
+        forward(connection, bucket, isShared ? ScriptWords.of(call, text) : call);
     }
 
     private void script(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
@@ -151,9 +203,7 @@ final class ScriptCommands {
             connection.session().reply(Reply.of(words.is(1, "SHOW") ? texts.show(words) : texts.exists(words)));
             return;
         }
-        if (words.is(1, "LOAD") && words.size() == 3) {
-            texts.add(words.get(2));
-        } else if (words.is(1, "FLUSH")) {
+        if (words.is(1, "FLUSH")) {
             texts.flush(words);
         }
         forward(connection, bucket, words);

@@ -10,7 +10,9 @@ public enum Topic {
     SLOW_COMMANDS(6, 1_000, LateNode.ASKED_AGAIN),
     MONITORED_COMMANDS(7, 1_000, LateNode.LEFT_OUT),
     FIND_SCRIPTS(8, 1_000, LateNode.ASKED_AGAIN),
-    END_SCRIPTS(9, 1_000, LateNode.AWAITED);
+    END_SCRIPTS(9, 1_000, LateNode.AWAITED),
+    LOAD_SCRIPT(10, 1_000, LateNode.LEFT_OUT),
+    LOADED_SCRIPTS(11, 1_000, LateNode.ASKED_AGAIN);
 
     /** What happens to a live node that has not answered in that time. */
     enum LateNode {
