@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.redis.tree.ReadAhead;
 import dev.kvorum.core.request.AttemptId;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
@@ -158,7 +159,9 @@ final class Attempt {
             convoy.fail(tooLarge("keep", convoy.runBytes));
         } else {
             if (runs > RUNS_BEFORE_READ_AHEAD && !ended.missing.isEmpty()) {
-                ended.readAhead((maxLockedBytes() - keys.bytes) / 8);
+                // Pages that are never used must leave most of the limit to those that are.
+                long randomBytes = runs > LONG_RUNS ? maxLockedBytes() / 4 - keys.bytes : 0;
+                ended.readAhead(new ReadAhead((maxLockedBytes() - keys.bytes) / 8, randomBytes));
             }
             if (runs > LONG_RUNS) {
                 convoy.obstacle = TOO_MANY_RUNS;

@@ -99,8 +99,7 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     }
 
     /** Adds to the missing pages. Those were reached from locked keys, so their neighbours are locked too. */
-    void readAhead(long maxBytes) {
-        var ahead = new ReadAhead(maxBytes);
+    void readAhead(ReadAhead ahead) {
         for (Key page : pages.keySet()) {
             Sibling stored = locked.getOrDefault(page, KvObject.ABSENT).latest();
             if (stored != null) {

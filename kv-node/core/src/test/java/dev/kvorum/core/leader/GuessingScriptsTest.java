@@ -54,6 +54,18 @@ class GuessingScriptsTest implements ScriptEngine, ScriptTexts {
     }
 
     @Test
+    void aLoopThatFailsOnEachGuessOfARandomPageNeedsFewRuns() {
+        fill("HSET a", "# 1", 10_000);
+        run(redis -> {
+            int drawn = 0;
+            while (drawn < 1_000 && !redis.apply("HRANDFIELD a").equals(Answer.NIL)) {
+                drawn++;
+            }
+        });
+        assertThat(runs).isLessThan(40);
+    }
+
+    @Test
     void aLoopThatWaitsForAGuessedKeyIsCutShort() {
         call("SET c 1");
         run(redis -> {
