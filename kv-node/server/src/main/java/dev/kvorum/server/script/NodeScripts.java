@@ -30,7 +30,10 @@ public final class NodeScripts {
     private volatile String refusal = "LOADING the script engine is starting; try again";
     private @Nullable CompletableFuture<Void> started;
 
-    /** Starts Lua on a thread of its own, once any bucket allows scripts, and forgets the texts of deleted buckets. The result never fails. */
+    /**
+     * Starts Lua on a thread of its own, once any bucket allows scripts, and forgets the texts of deleted buckets. The
+     * result never fails.
+     */
     public synchronized Future<Void> prepare(List<BucketSettings> buckets, Context waiting) {
         IntStream.range(0, buckets.size())
                 .filter(number -> buckets.get(number).isDeleted())

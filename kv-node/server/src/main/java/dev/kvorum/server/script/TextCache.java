@@ -79,7 +79,9 @@ public final class TextCache {
         return (maxLoadedBytes - loadedBytes + in(bucket).loadedBytes) / 2;
     }
 
-    /** Takes a script that another node has loaded. A bucket's share depends on the order of loads, so it may pass it. */
+    /**
+     * Takes a script that another node has loaded. A bucket's share depends on the order of loads, so it may pass it.
+     */
     public synchronized void copy(int bucket, String sha, byte[] text) {
         if (loadedBytes + sizeOf(text) <= maxLoadedBytes) {
             keep(in(bucket), sha, text);

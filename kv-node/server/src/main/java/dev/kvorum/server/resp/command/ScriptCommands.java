@@ -136,10 +136,9 @@ final class ScriptCommands {
         String sha = ScriptTexts.sha(text);
         boolean isNew = !texts.isLoaded(bucket.number(), sha);
         if (!texts.load(bucket.number(), sha, text)) {
-            connection.refuse(
-                    "ERR value_too_large the loaded scripts of bucket " + bucket.name() + " may have "
-                            + texts.maxLoadedBytes(bucket.number())
-                            + " bytes together: use SCRIPT FLUSH, and pass values as arguments instead of loading a script for each");
+            connection.refuse("ERR value_too_large the loaded scripts of bucket " + bucket.name() + " may have "
+                    + texts.maxLoadedBytes(bucket.number())
+                    + " bytes together: use SCRIPT FLUSH, and pass values as arguments, not in the text");
         } else if (isNew && has(connection, Feature.SHARED_SCRIPTS)) {
             cluster.load(connection, bucket.number(), text, () -> forward(connection, bucket, words));
         } else {

@@ -26,7 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Makes the scripts of all nodes look like those of one server. A pool loads a script through another connection than it calls it. Called on a connection's event loop.
+ * Makes the scripts of all nodes look like those of one server. A pool loads a script through another connection than
+ * it calls it. Called on a connection's event loop.
  */
 public final class ClusterScripts {
 

@@ -15,8 +15,8 @@ import io.vertx.core.Future;
 import java.util.List;
 
 /**
- * Keeps the loaded scripts on all nodes, so that they outlast a crash or a rolling restart. A node sends each new one to
- * the others, and copies theirs when it starts. Runs on the event loop of the inquiries.
+ * Keeps the loaded scripts on all nodes, so that they outlast a crash or a rolling restart. A node sends each new one
+ * to the others, and copies theirs when it starts. Runs on the event loop of the inquiries.
  */
 final class ScriptCopies {
 
