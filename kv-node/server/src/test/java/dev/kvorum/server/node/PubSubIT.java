@@ -66,8 +66,8 @@ class PubSubIT extends OnRealNodes {
                 ask(listener, "SUBSCRIBE turns");
                 List<String> sent = new ArrayList<>();
                 for (int turn = 100; turn < 200; turn += 2) {
-                    String replies =
-                            ask(writer, "MULTI;SET k v;PUBLISH turns " + turn + ";EXEC;PUBLISH turns " + (turn + 1));
+                    String replies = ask(
+                            writer, "MULTI;SET k v;DEL k;PUBLISH turns " + turn + ";EXEC;PUBLISH turns " + (turn + 1));
                     // A write may fail while homes change, and its message then has no place in the order.
                     if (!replies.contains(";-")) {
                         sent.addAll(List.of("" + turn, "" + (turn + 1)));
