@@ -16,7 +16,7 @@ public final class ReplyLimit {
 
     public static final Failed NO_ROOM = Failed.notApplied(
             ErrorCode.OVERLOADED,
-            "the write has not run, because this node has no memory for its reply: read earlier replies, and try again");
+            "the write has not run, because this node has no memory for its reply: try again later");
 
     public static final Failed TOO_LARGE_TO_JOIN =
             Failed.notApplied(ErrorCode.VALUE_TOO_LARGE, "the replies of these commands are too large together");

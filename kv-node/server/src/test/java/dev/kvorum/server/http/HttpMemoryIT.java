@@ -125,9 +125,8 @@ class HttpMemoryIT {
                 + "{\"op\":\"delete\",\"key\":\"k\"}]}";
         try (RawSocket socket = new RawSocket(crowded)) {
             assertThat(socket.send(PUT + VALUE).readThrough("\r\n\r\n")).startsWith("HTTP/1.1 201 ");
-            socket.send(
-                    "POST /v1/buckets/default/batch HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Type: application/json\r\nContent-Length: "
-                            + batch.length() + "\r\n\r\n" + batch);
+            socket.send("POST /v1/buckets/default/batch HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
+                    + "Content-Type: application/json\r\nContent-Length: " + batch.length() + "\r\n\r\n" + batch);
             assertThat(socket.readAll()).startsWith("HTTP/1.1 200 ").contains(VALUE, "\"status\":204");
         }
     }

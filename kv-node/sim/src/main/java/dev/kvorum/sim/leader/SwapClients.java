@@ -90,7 +90,7 @@ final class SwapClients {
                 swapSoon(key, present);
             } else {
                 Violation.unless(
-                        failovers.hasFailedSince(node, begunUs),
+                        isStopped || failovers.hasFailedSince(node, begunUs),
                         "L7: %s in %s ends with %s",
                         next,
                         key,

@@ -17,7 +17,7 @@ import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** The worker threads of one event loop, its object cache, and its memory for pages and replies. All are often scarce. */
+/** The worker threads of one event loop, its object cache, and its memory for pages and replies, all often scarce. */
 final class Workers implements WorkerTask.Worker, NodeMemory {
 
     private static final long[] PAGE_BYTES = {8 << 20, 32 << 10, 32 << 10, 256};
