@@ -18,6 +18,7 @@ import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
@@ -486,7 +487,15 @@ final class DraftKeyspace implements Keyspace {
         if (!cells.bucket.scripts()) {
             throw Scripts.forbiddenIn(cells.bucket.name());
         }
-        return draft.host.scripts(cells.first.baseBucket());
+        try {
+            return draft.host.scripts(cells.first.baseBucket());
+        } catch (CommandError refusal) {
+            // As the error of one step, it would let the rest of a transaction or pipeline run without the script.
+            throw refusal.line().startsWith("LOADING ")
+                    ? new ProgramAborted(ClientReply.Failed.notApplied(
+                            ErrorCode.STARTING, "the script engine is not ready; try again"))
+                    : refusal;
+        }
     }
 
     @Override

@@ -39,7 +39,7 @@ class OwedRepliesTest implements OwedReplies.Shell {
 
     private final ThreeLanes nodes =
             new ThreeLanes(ThreeLanes.LED.with(new BucketTraits(false, false, 6 << 20, false)));
-    private final OwedReplies owed = new OwedReplies(this);
+    private OwedReplies owed = new OwedReplies(this);
     private final Map<Long, Consumer<ClientReply>> asked = new LinkedHashMap<>();
     private final List<Runnable> fileWork = new ArrayList<>();
     private final HeapScratch file = new HeapScratch();
@@ -132,6 +132,21 @@ class OwedRepliesTest implements OwedReplies.Shell {
         assertThat(answers.stream().map(this::receive)).containsExactly(9_000L, 9_000L);
         run(100);
         assertThat(file.isClosed()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readBeforeWritesLearnsWhetherItsCopyIsWhole(boolean crashes) {
+        List<Answer.Streamed> answers = drain(9_000);
+        List<Boolean> told = new ArrayList<>();
+        owed = new OwedReplies(this);
+        owed.copyFirst(nodes.nowMs(), answers, () -> isConnected, told::add);
+        if (crashes) {
+            nodes.kill(0);
+        }
+        run(5_000);
+
+        assertThat(told).containsExactly(!crashes);
     }
 
     @Test

@@ -1,8 +1,7 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.request.ClientRequest;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 
 /**
  * Carries out the reads and writes of keys that the HTTP and RESP doors of one event loop have parsed. Used by that
@@ -18,13 +17,8 @@ public interface Requests {
      */
     void submit(ClientRequest request, ReplySink sink);
 
-    /**
-     * The same for one connection, whose writes' streamed replies stay readable for as long as it owes them.
-     *
-     * @param owesPresentReplies asked when such a reply arrives. Its result must be true until the connection has
-     *     fetched all parts of the replies that it owes at that moment, or is closed
-     */
-    default Requests ofConnection(Supplier<BooleanSupplier> owesPresentReplies) {
+    /** The same for one connection, whose writes' streamed replies stay readable for as long as it owes them. */
+    default Requests ofConnection(Connection connection) {
         return this;
     }
 }

@@ -1,9 +1,13 @@
 package dev.kvorum.server.value;
 
+import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.node.lane.OwedReplies;
 import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Key;
@@ -15,7 +19,6 @@ import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * The shell of {@link OwedReplies}. It passes on all requests but the reads of their parts. Used on one event loop.
  */
 public final class ReplyCopies implements Requests, OwedReplies.Shell {
+    private static final Failed NOT_COPIED = Failed.notApplied(
+            ErrorCode.OVERLOADED,
+            "this node could not fetch the large reply beside pipelined writes; send the read alone");
+
     private final Context loop;
     private final Requests store;
     private final NodeView node;
@@ -48,21 +55,39 @@ public final class ReplyCopies implements Requests, OwedReplies.Shell {
     }
 
     @Override
-    public Requests ofConnection(Supplier<BooleanSupplier> owesPresentReplies) {
+    public Requests ofConnection(Connection connection) {
         return (request, sink) -> {
-            if (!OwedReplies.concerns(request.operation())) {
+            if (OwedReplies.concerns(request.operation())) {
+                store.submit(request, reply -> {
+                    List<Answer.Streamed> answers = OwedReplies.streamedIn(request, reply);
+                    if (!answers.isEmpty()) {
+                        owed.keep(Clock.nowMs(), answers, connection.owesPresentReplies());
+                        keepTicking();
+                    }
+                    sink.reply(reply);
+                });
+            } else if (Programs.isProgram(request.operation())) {
+                store.submit(request, reply -> onRead(connection, request, reply, sink));
+            } else {
                 submit(request, sink);
-                return;
             }
-            store.submit(request, reply -> {
-                List<Answer.Streamed> answers = OwedReplies.streamedIn(request, reply);
-                if (!answers.isEmpty()) {
-                    owed.keep(Clock.nowMs(), answers, owesPresentReplies.get());
-                    keepTicking();
-                }
-                sink.reply(reply);
-            });
         };
+    }
+
+    /** The chunks of a string are replicated, but a list is lost with its holder. */
+    private void onRead(Connection connection, ClientRequest request, ClientReply reply, ReplySink sink) {
+        List<Answer.Streamed> answers =
+                connection.runsSideBySide() ? OwedReplies.streamedIn(request, reply) : List.of();
+        if (answers.isEmpty() || answers.stream().allMatch(Answer.Streamed::isString)) {
+            sink.reply(reply);
+            return;
+        }
+        owed.copyFirst(
+                Clock.nowMs(),
+                answers,
+                connection.owesPresentReplies(),
+                isWhole -> sink.reply(isWhole || !connection.owesWrites() ? reply : NOT_COPIED));
+        keepTicking();
     }
 
     private void keepTicking() {

@@ -161,6 +161,12 @@ class CallsIT extends RespTalk {
                 .endsWith("*5 +OK :6 :0 :2 *2 $1 6 $1 2");
         assertThat(seen).extracting(request -> request.operation().weight()).containsExactly(3, 4);
 
+        replies("MULTI; INCR a; INCR b; PUBLISH c 1; INCR a; PUBLISH c 2; EXEC");
+        assertThat(seen)
+                .as("the second message follows the first")
+                .extracting(request -> request.operation().weight())
+                .endsWith(2, 3);
+
         var down = ClientReply.Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "down");
         fixture.run(() -> fixture.requests.failWhen(request -> request.key().bytes()[0] == 'b' ? down : null));
         assertThat(replies("MULTI; INCR a; INCR b; EXEC"))

@@ -132,6 +132,11 @@ public final class Connection {
         return !owesNothing() && output.stalledMs() < pauseMs;
     }
 
+    /** Whether a write may overtake, or has overtaken, the request that the store is just answering. */
+    public boolean runsSideBySide() {
+        return pipeline.inFlight().hasSeveral() || !mayBreakOff();
+    }
+
     /** Is true until the replies that are due now have been fetched. None leaves the queue while one is streamed. */
     public BooleanSupplier owesPresentReplies() {
         long last = replies.added() + (blocking == null ? 0 : 1);
@@ -305,7 +310,7 @@ public final class Connection {
 
     /** Whether no reply to an applied write would be lost by {@link #breakOff} (C1). */
     public boolean mayBreakOff() {
-        return !replies.hasAppliedWriteBehindFirst();
+        return !owesWrites() || !replies.hasAppliedWriteBehindFirst();
     }
 
     /** Closes in place of the reply that is being written. A later one would be taken for it, so none follows. */
@@ -544,7 +549,8 @@ public final class Connection {
         return replies.isEmpty() && !runsAlone && output.unsentBytes() == 0 && output.isFlushed();
     }
 
-    private boolean owesWrites() {
+    /** Whether the socket has yet to take the reply to some write. */
+    public boolean owesWrites() {
         return pipeline.writesBegun() > writesDelivered;
     }
 }

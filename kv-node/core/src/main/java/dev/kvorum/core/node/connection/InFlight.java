@@ -43,6 +43,10 @@ final class InFlight {
         return requests == 0;
     }
 
+    boolean hasSeveral() {
+        return requests > 1;
+    }
+
     boolean hasWaiting() {
         return !waiting.isEmpty();
     }

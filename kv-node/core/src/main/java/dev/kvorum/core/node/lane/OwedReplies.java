@@ -43,6 +43,8 @@ public final class OwedReplies {
     /** Originals that have been out of reach for so long have lost their leases. */
     private static final int GIVE_UP_MS = 60_000;
 
+    private static final int COPY_PATIENCE_MS = 4_000;
+
     private static final ClientReply ABSENT = new ClientReply.Value(KvObject.ABSENT, 0, Achieved.NOTHING);
 
     /** What this class needs of its event loop. Each result comes in a later turn. */
@@ -72,6 +74,12 @@ public final class OwedReplies {
         long renewedMs;
         long reachedMs;
         boolean isClosed;
+
+        /** Waits for the whole copy, as long as parts keep coming. */
+        @Nullable
+        Consumer<Boolean> whenCopied;
+
+        long copiedMs;
 
         Reply(BooleanSupplier isOwed, Scratch file) {
             this.isOwed = isOwed;
@@ -168,6 +176,25 @@ public final class OwedReplies {
     }
 
     /**
+     * Like {@link #keep}, for a read whose connection may owe the replies of writes behind it. Those would be lost if
+     * this one broke off, so it must begin only when {@code then} is told that the copy is whole.
+     */
+    public void copyFirst(long now, List<Answer.Streamed> answers, BooleanSupplier isOwed, Consumer<Boolean> then) {
+        keep(now, answers, isOwed);
+        replies.getLast().whenCopied = then;
+        replies.getLast().copiedMs = now;
+    }
+
+    private void reportCopy(Reply reply) {
+        Consumer<Boolean> then = reply.whenCopied;
+        boolean isWhole = reply.copied.size() == reply.parts.size();
+        if (then != null && (isWhole || reply.isClosed || nowMs - reply.copiedMs > COPY_PATIENCE_MS)) {
+            reply.whenCopied = null;
+            retries.add(() -> then.accept(isWhole));
+        }
+    }
+
+    /**
      * Reads a part, or the end of a list, for a client. Passing failures are retried.
      *
      * @return false if the key belongs to no owed reply; the sink is then not called
@@ -251,6 +278,7 @@ public final class OwedReplies {
                 reply.file.close();
                 release(reply);
             }
+            reportCopy(reply);
         }
         replies.removeIf(reply -> reply.isClosed);
         while (!retries.isEmpty()) {
@@ -311,6 +339,7 @@ public final class OwedReplies {
             reply.restsUntilMs = nowMs + retryMs;
         } else {
             reply.copied.put(part, extent);
+            reply.copiedMs = nowMs;
             lastPartBytes = extent.length();
         }
         if (reply.copied.size() == reply.parts.size()) {

@@ -52,7 +52,7 @@ final class LoopShell implements Shell {
         this.onLoopTurnEnded = guarded(Connection::onLoopTurnEnded);
         this.output = new RespOutput(socket, client, loop, loop.onLoop(onReady), guarded(Connection::breakOff));
         this.machine = new Connection(this, input, output, new BudgetShare(loop));
-        this.store = loop.requests().admitted().ofConnection(machine::owesPresentReplies);
+        this.store = loop.requests().admitted().ofConnection(machine);
     }
 
     Runnable guarded(Consumer<Connection> event) {

@@ -221,7 +221,9 @@ public final class Transaction {
             Operation.Program program = part.program();
 
             ClientRequest request = options.request(all.bucket(), part.key(), program, timeoutMs);
-            Set<Key> keys = OrderKeys.of(all.bucket(), request, watches ? all.keys() : program.keys());
+            Set<Key> named = watches ? all.keys() : program.keys();
+            named.addAll(part.awaited());
+            Set<Key> keys = OrderKeys.of(all.bucket(), request, named);
             responder.machine.pipeline().submitProgram(kind, request, keys, this::send, answer -> {
                 parts.onReply(part, parts.all().size() == 1 || keep(answer, whole) ? answer : ReplyMemory.NO_ROOM);
             });

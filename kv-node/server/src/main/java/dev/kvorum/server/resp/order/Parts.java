@@ -12,8 +12,10 @@ import dev.kvorum.server.value.TransactionKeys;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +23,12 @@ import org.jspecify.annotations.Nullable;
 /** Divides the steps of a transaction into one program for each unit, and joins their replies. Mostly there is one. */
 public final class Parts {
 
-    /** The steps of one unit, and their places in the transaction. */
-    public record Part(Key key, List<Step> steps, List<Integer> places) {
+    /**
+     * The steps of one unit, and their places in the transaction.
+     *
+     * @param awaited keys of earlier parts, whose messages this one publishes
+     */
+    public record Part(int number, Key key, List<Step> steps, List<Integer> places, Set<Key> awaited) {
         public Operation.Program program() {
             return new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         }
@@ -44,10 +50,19 @@ public final class Parts {
         Part part = partOf(Stream.concat(steps.stream().flatMap(step -> step.namedKeys().stream()), all.keys().stream())
                 .findFirst()
                 .orElseGet(() -> steps.getFirst().key()));
+        Part publishing = part;
         for (int place = 0; place < steps.size(); place++) {
             Step step = steps.get(place);
             boolean isKeyless = step.namedKeys().isEmpty();
             part = isKeyless ? part : partOf(step.key());
+            if (step.operation() instanceof Operation.Call call && call.words().is(0, "PUBLISH")) {
+                // Parts that publish run one after another, so a message must not join one before that of the last.
+                if (part.number < publishing.number) {
+                    publishing.awaited.add(part.key);
+                    part = publishing;
+                }
+                publishing = part;
+            }
             part.steps.add(isKeyless ? new Step(part.key.inDatabase(step.key().database()), step.operation()) : step);
             part.places.add(place);
         }
@@ -79,7 +94,8 @@ public final class Parts {
 
     private Part partOf(Key key) {
         Object unit = bucket.crossSlot() ? bucket.name() : bucket.isLed() ? key.slot() : key;
-        return byUnit.computeIfAbsent(unit, _ -> new Part(key, new ArrayList<>(), new ArrayList<>()));
+        return byUnit.computeIfAbsent(
+                unit, _ -> new Part(byUnit.size(), key, new ArrayList<>(), new ArrayList<>(), new LinkedHashSet<>(0)));
     }
 
     private ClientReply whole() {

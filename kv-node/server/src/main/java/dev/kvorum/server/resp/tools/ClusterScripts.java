@@ -1,5 +1,6 @@
 package dev.kvorum.server.resp.tools;
 
+import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.NodeId;
@@ -102,7 +103,11 @@ public final class ClusterScripts {
             } else if (name.equalsIgnoreCase(sha)) {
                 node.scripts().texts().cache(bucket, name, found.getFirst());
             } else if (found.get(MAY_BE_LOST).length > 0 && connection.session().isQueueing()) {
+                connection.pipeline().onRefused(null, Gate.REFUSAL);
                 throw new Refusal(LOST);
+            } else if (done.failed()) {
+                // The script may exist, so its NOSCRIPT is temporary.
+                connection.pipeline().onRefused(null, Gate.REFUSAL);
             }
             rest.run();
         });
