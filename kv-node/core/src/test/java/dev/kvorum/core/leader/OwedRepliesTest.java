@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.command.HeapScratch;
 import dev.kvorum.core.command.SpilledAnswer;
+import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
@@ -18,6 +19,14 @@ import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -162,6 +171,43 @@ class OwedRepliesTest implements OwedReplies.Shell {
         run(200);
         assertThat(nodes.disks.getFirst().files).allMatch(HeapScratch::isClosed);
         assertThat(owed.isIdle()).isTrue();
+    }
+
+    @Test
+    void holderDeletesAShardThatHasLeftItOnlyAfterTheCopy() {
+        List<ReplicationEffect> effects = new ArrayList<>();
+        nodes.others = (_, effect) -> effects.add(effect);
+        isDiskFull = true;
+        List<Answer.Streamed> answers = drain(9_000);
+        moveAllShardsOffTheLeader();
+        run(15_000);
+        assertThat(effects).noneMatch(ReplicationEffect.Drop.class::isInstance);
+
+        isDiskFull = false;
+        run(4_000);
+
+        assertThat(effects).anyMatch(ReplicationEffect.Drop.class::isInstance);
+        assertThat(answers.stream().map(this::receive)).containsExactly(9_000L, 9_000L);
+    }
+
+    private void moveAllShardsOffTheLeader() {
+        ReplicationInput.RingChanged former = ThreeLanes.ring(ThreeLanes.LED, 1, 0);
+        List<RingNode> all = new ArrayList<>(former.ring().nodes());
+        all.add(new RingNode(ThreeLanes.id(3), "n3", "z0", 1, "h3", new Ports(1, 2, 3, 4, 5)));
+        List<NodeId> replicas = Stream.of(1, 2, 3).map(ThreeLanes::id).toList();
+        List<ShardEntry> entries = former.rows().stream()
+                .map(row -> new ShardEntry(row.shard(), 2, replicas))
+                .toList();
+        var move = new Move(ThreeLanes.id(0), ThreeLanes.id(3), Move.Stage.CLEANING, 1);
+        var next = new ReplicationInput.RingChanged(
+                Ring.at("c", 2, 3, all, entries),
+                former.buckets(),
+                entries.stream()
+                        .map(entry -> new Row(entry, replicas, Loss.NONE, move))
+                        .toList(),
+                former.unsettled(),
+                former.features());
+        Stream.of(0, 1, 2).forEach(node -> nodes.tell(node, next));
     }
 
     @ParameterizedTest

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * shards move and split. Each must receive all elements, unless its own node goes (L15).
  */
 public final class SlowReaders {
-    private static final int CLIENTS = 3;
+    private static final int CLIENTS = 12;
     private static final int ELEMENTS = 40;
 
     private final World world;
@@ -72,7 +72,7 @@ public final class SlowReaders {
         private final int life;
         private final String list;
         private final OwedReplies owed = new OwedReplies(this);
-        private final boolean isDiskFull = dice.chance(400);
+        private final boolean isDiskFull = dice.chance(600);
         private final long fileUs = dice.of(100, 500_000);
         private final List<Answer> pushed = new ArrayList<>();
         private final List<Answer> received = new ArrayList<>();
@@ -111,7 +111,7 @@ public final class SlowReaders {
                 if (LeaderRequests.answers(reply).getFirst() instanceof Answer.Streamed answer) {
                     owed.keep(node.nowMs(), OwedReplies.streamedIn(request, reply), () -> !isDone);
                     tick();
-                    node.later(dice.chance(10) ? 70_000_000 : dice.between(0L, 5_000_000L), () -> take(answer, 0));
+                    node.later(dice.chance(3) ? 70_000_000 : dice.between(0L, 5_000_000L), () -> take(answer, 0));
                 } else {
                     isDone = true;
                 }

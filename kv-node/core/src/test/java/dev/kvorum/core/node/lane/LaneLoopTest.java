@@ -28,6 +28,7 @@ import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -104,6 +105,30 @@ class LaneLoopTest {
         assertThat(loop.isCatchingUp(nowMs)).isTrue();
         tick(1);
         assertThat(loop.isCatchingUp(nowMs)).isFalse();
+    }
+
+    @Test
+    void partOfAWritesReplyIsReadInTheLaneOfItsFileAndNotOfItsSlot() {
+        var ofFile = new LaneLoop(
+                1,
+                new Lanes(2, 2),
+                lane -> new LaneMachine(NODE, ReplicationConfig.standard(), new Lane(lane, 2), new SplittableRandom(1)),
+                shell);
+        WireWriter name = new WireWriter().putLong(1).putRaw(new byte[3]);
+        NODE.write(name);
+
+        ofFile.ask(
+                nowMs,
+                1,
+                new ClientRequest(
+                        INCREMENT.key().hidden(name.toBytes()),
+                        new Operation.Read(),
+                        INCREMENT.levels(),
+                        null,
+                        0,
+                        TIMEOUT_MS));
+
+        assertThat(shell.replies).as("answered without the other loop").hasSize(1);
     }
 
     @Test
