@@ -111,7 +111,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         switch (input) {
             case BrokerInput.Tick() -> onTick(nowMs);
             case BrokerInput.Enabled() -> onEnabled();
-            case BrokerInput.OrderEnabled() -> isOrdered = true;
+            case BrokerInput.OrderEnabled() -> onOrderEnabled();
             case BrokerInput.LinkOpened(NodeId node) -> onLinkOpened(node);
             case BrokerInput.LinkClosed(NodeId node) -> onLinkClosed(node);
             case BrokerInput.Dropped(NodeId to, var message) -> onDropped(to, message);
@@ -152,6 +152,12 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     private void onEnabled() {
         isEnabled = true;
         inform();
+    }
+
+    /** A node that has not named its source is waited for in place of every unknown one, such as a stopped node's. */
+    private void onOrderEnabled() {
+        isOrdered = true;
+        others.tell(order.progress());
     }
 
     private void onLinkOpened(NodeId node) {
@@ -358,6 +364,9 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     private List<BrokerMessage> state() {
         List<BrokerMessage> state = new ArrayList<>(settings.values());
         state.addAll(sparseLimits.values());
+        if (isOrdered) {
+            state.add(order.progress());
+        }
         for (Listeners listeners : directory.all()) {
             if (!listeners.own.isEmpty()) {
                 state.add(new BrokerMessage.Count(listeners.topic, listeners.toldCount()));

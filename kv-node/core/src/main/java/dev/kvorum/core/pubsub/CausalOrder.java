@@ -186,6 +186,8 @@ public final class CausalOrder {
             forgetAtMs = runningMs + ENTRY_MS / 10;
             clock = clock.filter(entry -> runningMs - source(clock.source(entry)).knownMs < ENTRY_MS);
             sources.values().removeIf(source -> source.waiting.isEmpty() && runningMs - source.usedMs > SOURCE_MS);
+            // A full link drops probes and their answers. Its node must not count as silent for ever.
+            links.forEach(this::probeIfSilent);
         }
     }
 
@@ -251,13 +253,17 @@ public final class CausalOrder {
             if (link.source == null ? !isNamed : link.source == source) {
                 link.silentSinceMs = Math.min(link.silentSinceMs, runningMs);
                 expects |= runningMs - link.silentSinceMs < PATIENCE_MS;
-                if (runningMs >= link.probeAtMs) {
-                    link.probeAtMs = runningMs + PROBE_AGAIN_MS;
-                    out.accept(new BrokerEffect.Send(each.getKey(), new BrokerMessage.Probe()));
-                }
+                probeIfSilent(each.getKey(), link);
             }
         }
         return expects;
+    }
+
+    private void probeIfSilent(NodeId node, Link link) {
+        if (link.silentSinceMs != NEVER && runningMs >= link.probeAtMs) {
+            link.probeAtMs = runningMs + PROBE_AGAIN_MS;
+            out.accept(new BrokerEffect.Send(node, new BrokerMessage.Probe()));
+        }
     }
 
     private void pass(long id, long number) {

@@ -244,6 +244,38 @@ class BrokerTest {
     }
 
     @Test
+    void silentNodeThatHasPublishedNothingDelaysNothingAfterAFailover() {
+        join(2, 1, NEWS);
+        pass();
+        step(1, new BrokerInput.FailedOver(new Notice.Cause(5, 5)));
+        publish(1, "first");
+        passAllButFrom(0);
+        assertThat(told).containsExactly("[1] news first");
+    }
+
+    @Test
+    void linksThatAreOlderThanTheFeatureLevelLearnTheSourceOnlyThen() {
+        Broker broker = new Broker(1, MAX_WAITING_BYTES);
+        var naming = new BrokerEffect.Send(IDS.get(1), new BrokerMessage.Progress(1, 0));
+        List<BrokerEffect> effects = new ArrayList<>();
+        broker.step(0, new BrokerInput.Enabled(), effects::add);
+        broker.step(0, new BrokerInput.LinkOpened(IDS.get(1)), effects::add);
+        assertThat(effects).doesNotContain(naming);
+        broker.step(0, new BrokerInput.OrderEnabled(), effects::add);
+        assertThat(effects).contains(naming);
+    }
+
+    @Test
+    void nodeWhoseAnswersWereLostIsWaitedForAgainOnceItsLinkWorks() {
+        overtake();
+        tick(2, CausalOrder.PATIENCE_MS);
+        passAllButFrom(0);
+        tick(2, CausalOrder.ENTRY_MS);
+        wire.addAll(overtake());
+        assertThat(pass()).containsExactly("[1] news first", "[1] news second");
+    }
+
+    @Test
     void closedLinkEndsTheWait() {
         overtake();
         step(2, new BrokerInput.LinkClosed(IDS.get(0)));

@@ -150,6 +150,8 @@ public final class BrokerShell implements Audience {
             if (next == null) {
                 break;
             }
+            // The message is charged again on its way to the subscribers.
+            undelivered.resize(order.sizeBytes());
             match(
                     next.channel().bucket(),
                     next.sizeBytes(),
