@@ -7,9 +7,12 @@ import dev.kvorum.core.redis.ScriptEngine;
 import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketTraits;
@@ -19,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +92,24 @@ class GuessingScriptsTest implements ScriptEngine, ScriptTexts {
     void aRequestThatHasMetNoLockDoesNotBlameLocks() {
         nodes.withholds = TransactionMessage.Lock.class::isInstance;
         assertThat(reply("MSET a 1 b 2").toString()).contains("OVERLOADED").doesNotContain("locked");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a", "b"})
+    void noStepIsAppliedWhileTheEngineStarts(String key) {
+        nodes.disks.forEach(disk -> disk.scripts = _ -> {
+            throw new CommandError("LOADING the script engine is starting");
+        });
+        List<Step> steps = Stream.of("INCR a", "EVAL text 1 " + key)
+                .map(ThreeLanes::command)
+                .map(call -> new Step(call.keys().getFirst(), call))
+                .toList();
+        var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+
+        assertThat(nodes.reply(nodes.submit(2, steps.getFirst().key(), program)))
+                .isEqualTo(
+                        ClientReply.Failed.notApplied(ErrorCode.STARTING, "the script engine is not ready; try again"));
+        assertThat(call("GET a")).isEqualTo(Answer.NIL);
     }
 
     private void fill(String command, String element, int count) {

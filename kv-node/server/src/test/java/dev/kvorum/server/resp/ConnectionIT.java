@@ -6,6 +6,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.FakeUsers;
@@ -178,6 +179,22 @@ class ConnectionIT {
         fixture.waitUntilHeld(1);
         assertThat(fixture.on(() -> Future.succeededFuture(fixture.requests.held())))
                 .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"publish", "PUBLISH", "echo"})
+    void onlyScriptsThatPublishWaitForEachOther(String command) {
+        fixture.node.defaultBucket(BucketSettings.led("default").with(new BucketTraits(false, false, 10_240, true)));
+        fixture.node.raiseFeatureLevel();
+        fixture.run(fixture.requests::hold);
+        String eval = "EVAL \"" + " ".repeat(200) + "redis.call('" + command + "', unpack(ARGV))\" 1 ";
+        int running = command.equals("echo") ? 2 : 1;
+
+        client.send(eval + "a\r\nMULTI\r\nEVAL return 1 b\r\n" + eval + "b\r\nEXEC\r\n");
+
+        fixture.waitUntilHeld(running);
+        assertThat(fixture.on(() -> Future.succeededFuture(fixture.requests.held())))
+                .isEqualTo(running);
     }
 
     private void refuseJobs() {
