@@ -14,7 +14,7 @@ public final class Answers {
 
     private static final String JSON = "application/json";
 
-    /** An answer up to this size is neither refused nor sent in pieces. */
+    /** An answer up to this size is not sent in pieces, and is rarely refused. */
     private static final int SMALL_BYTES = 16 << 10;
 
     private Answers() {}
@@ -41,8 +41,12 @@ public final class Answers {
         if (response.ended() || response.closed()) {
             return;
         }
-        WebMemory memory = body.length > SMALL_BYTES ? WebMemory.of(request) : null;
-        if (memory != null && status < 400 && request.method().equals(HttpMethod.GET) && !memory.hasRoomForAnswer()) {
+        WebMemory memory = body.length > WebMemory.MESSAGE_BYTES ? WebMemory.of(request) : null;
+        boolean isLarge = body.length > SMALL_BYTES;
+        if (memory != null
+                && status < 400
+                && request.method().equals(HttpMethod.GET)
+                && (isLarge ? !memory.hasRoomForAnswer() : memory.takesOnlyWrites())) {
             response.headers().remove(HttpHeaders.ETAG).remove("Kvorum-Context");
             sendProblem(request, BodyReader.NO_ROOM);
             return;
@@ -51,7 +55,7 @@ public final class Answers {
         response.putHeader(HttpHeaders.CONTENT_LENGTH, Integer.toString(body.length));
         if (request.method().equals(HttpMethod.HEAD)) {
             charge(request, response.end(), 0);
-        } else if (memory != null && body.length > memory.pieceBytes()) {
+        } else if (memory != null && isLarge && body.length > memory.pieceBytes()) {
             Promise<Void> sent = Promise.promise();
             memory.awaitSent(request.method(), sent.future(), body.length);
             sendPieces(response, memory, body, 0, sent);

@@ -10,6 +10,9 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Charges what one HTTP connection keeps in memory to the {@link Budget}: the connection itself, requests that are
  * still arriving, and answers that the client has not taken. A client that takes none is disconnected when memory is
- * short. Used on the connection's event loop.
+ * short. The answer to a write cannot be asked for again, so a connection that owes one is closed last. Used on the connection's event loop.
  */
 final class WebMemory {
 
@@ -40,6 +43,7 @@ final class WebMemory {
     private final Holding bodies;
     private final Holding answers;
     private final Holding direct;
+    private final List<HttpServerResponse> runningWrites = new ArrayList<>(0);
     private long movedAtMs;
     private long bodyMovedAtMs = Long.MIN_VALUE;
     private int unsentWrites;
@@ -77,8 +81,21 @@ final class WebMemory {
 
     /** Charges further bytes of a request's head that is still incomplete. Without room, closes the connection. */
     void addToHead(int bytes) {
-        if (!closed && !head.tryResizeFully(head.bytes() + bytes)) {
+        if (closed || head.tryResizeFully(head.bytes() + bytes)) {
+            return;
+        }
+        if (isSpared()) {
+            head.resize(head.bytes() + bytes);
+        } else {
             giveUp("its request is incomplete");
+        }
+    }
+
+    /** Called before a request is served. */
+    void onRequest(HttpServerRequest request) {
+        if (mayWrite(request.method())) {
+            forgetAnswered();
+            runningWrites.add(request.response());
         }
     }
 
@@ -115,6 +132,11 @@ final class WebMemory {
         return budget.clients().hasSpare();
     }
 
+    /** Whether even reads of a few kilobytes are refused, because the connection cannot be closed to free them. */
+    boolean takesOnlyWrites() {
+        return budget.isOverdrawn() && isSpared();
+    }
+
     /** How much of a long answer the socket gets at a time, for which it needs direct memory. */
     int pieceBytes() {
         return budget.replies().hasSpare() ? 128 << 10 : 8 << 10;
@@ -137,7 +159,7 @@ final class WebMemory {
         }
         boolean waitsBehindOthers = answers.bytes() > 0;
         movedAtMs = waitsBehindOthers ? movedAtMs : WebPeer.nowMs();
-        int writes = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) ? 0 : 1;
+        int writes = mayWrite(method) ? 1 : 0;
         unsentWrites += writes;
         addToAnswers(MESSAGE_BYTES + bodyBytes);
         sent.onComplete(taken -> {
@@ -147,8 +169,9 @@ final class WebMemory {
         });
         // A client that reads well also has a large answer waiting for a moment, so allow more than the sweep does.
         boolean farOverdrawn = budget.replies().usedBytes() > budget.replies().mostBytes() / 2 * 3;
-        if (((waitsBehindOthers || bodyBytes > MESSAGE_BYTES) && isOverdrawn(budget.clients()))
-                || (farOverdrawn && direct.bytes() > 0)) {
+        boolean lacksHeap = (waitsBehindOthers || bodyBytes > MESSAGE_BYTES)
+                && budget.clients().isOverdrawn();
+        if ((lacksHeap || (farOverdrawn && direct.bytes() > 0)) && !isSpared()) {
             giveUp(answers.bytes() + " bytes of answers wait for it");
         }
     }
@@ -159,15 +182,31 @@ final class WebMemory {
      */
     void sweep(long sweepMs, long patienceMs) {
         long stalledMs = answers.bytes() == 0 ? 0 : WebPeer.nowMs() - movedAtMs;
-        if ((stalledMs > sweepMs && (isOverdrawn(budget.clients()) || isOverdrawn(budget.replies())))
+        if ((stalledMs > sweepMs && budget.isOverdrawn() && !isSpared())
                 || (stalledMs > patienceMs && budget.isTight())) {
             giveUp("it has read no answer for " + stalledMs + " ms");
         }
     }
 
-    /** A read can be repeated, so the connections that wait for the answer to a write are the last to be closed. */
-    private boolean isOverdrawn(Allowance part) {
-        return part.usedBytes() > part.mostBytes() + (unsentWrites > 0 ? part.mostBytes() / 4 : 0);
+    /** Whether the connection stays open although memory is short, because it owes the answer to a write. */
+    private boolean isSpared() {
+        forgetAnswered();
+        return (unsentWrites > 0 || !runningWrites.isEmpty())
+                && !endangersNode(budget.clients())
+                && !endangersNode(budget.replies());
+    }
+
+    /** Escapes can make JSON three times as large as the room that was reserved for its values. */
+    private static boolean endangersNode(Allowance part) {
+        return part.usedBytes() > 2 * part.mostBytes();
+    }
+
+    private void forgetAnswered() {
+        runningWrites.removeIf(response -> response.ended() || response.closed());
+    }
+
+    private static boolean mayWrite(HttpMethod method) {
+        return !method.equals(HttpMethod.GET) && !method.equals(HttpMethod.HEAD);
     }
 
     private void addToAnswers(int bytes) {

@@ -214,6 +214,7 @@ public final class WebServer {
                 throw new Refused(Problem.of(503, ErrorCode.OVERLOADED.word(), whyRefused() + "; try another node"));
             }
             HeaderRules.check(request, config.now());
+            peer.memory().onRequest(request);
             door.handler().accept(request, peer.visitor());
         } catch (Refused refused) {
             refuse(request, peer, refused);

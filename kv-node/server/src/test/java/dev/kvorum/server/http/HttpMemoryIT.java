@@ -6,10 +6,14 @@ import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.DoorFixture;
 import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.memory.Budget;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -117,9 +121,9 @@ class HttpMemoryIT {
         int crowded = fixture.listen(fixture.httpDoor(
                 settings,
                 (request, sink) -> fixture.requests.submit(request, reply -> {
-                    budget.clients().add(BUDGET_BYTES);
+                    budget.clients().add(BUDGET_BYTES / 2 * 3);
                     sink.reply(reply);
-                    budget.clients().add(-BUDGET_BYTES);
+                    budget.clients().add(-BUDGET_BYTES / 2 * 3);
                 })));
         String batch = "{\"atomic\":true,\"operations\":[" + "{\"op\":\"get\",\"key\":\"k\"},".repeat(20)
                 + "{\"op\":\"delete\",\"key\":\"k\"}]}";
@@ -128,6 +132,41 @@ class HttpMemoryIT {
             socket.send("POST /v1/buckets/default/batch HTTP/1.1\r\nHost: x\r\nConnection: close\r\n"
                     + "Content-Type: application/json\r\nContent-Length: " + batch.length() + "\r\n\r\n" + batch);
             assertThat(socket.readAll()).startsWith("HTTP/1.1 200 ").contains(VALUE, "\"status\":204");
+        }
+    }
+
+    @Test
+    void readsBesideAWriteAreRefusedWhileTheBudgetIsOverdrawn() {
+        try (RawSocket writer = new RawSocket(port)) {
+            assertThat(writer.send(PUT + VALUE).readThrough("\r\n\r\n")).startsWith("HTTP/1.1 201 ");
+        }
+        try (RawSocket socket = http2()) {
+            socket.send(frame(HEADERS, END_HEADERS, 1, head("PUT", "content-length", "10000")));
+            awaitUsed(Budget.CONNECTION_BYTES + 11_024);
+            leave(-BUDGET_BYTES / 2);
+            socket.send(frame(HEADERS, END_HEADERS | END_STREAM, 3, head("GET")));
+            assertThat(socket.readThrough("short of memory")).contains("\"status\":503");
+        }
+    }
+
+    @Test
+    void aRequestBehindARunningWriteDoesNotCloseTheConnection() {
+        var answer = new CompletableFuture<Runnable>();
+        int slow = fixture.listen(fixture.httpDoor(
+                settings,
+                (request, sink) -> fixture.requests.submit(request, reply -> {
+                    Context loop = Objects.requireNonNull(Vertx.currentContext());
+                    answer.complete(() -> loop.runOnContext(_ -> sink.reply(reply)));
+                })));
+        try (RawSocket socket = new RawSocket(slow)) {
+            socket.send(PUT + VALUE);
+            fixture.waitUntil("the write has run", answer::isDone);
+            awaitUsed(Budget.CONNECTION_BYTES);
+            leave(0);
+            socket.send("GET /");
+            fixture.waitUntil("the head has come", () -> budget.clients().refusals() > 0);
+            answer.join().run();
+            assertThat(socket.readThrough("\r\n\r\n")).startsWith("HTTP/1.1 201 ");
         }
     }
 
