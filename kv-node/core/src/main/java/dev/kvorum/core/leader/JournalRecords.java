@@ -153,7 +153,7 @@ public final class JournalRecords {
             return;
         }
         JournalRoom room = leader.rounds.room;
-        boolean retainsMuch = room.journalBytes() > 2 * (room.recordBytes() + room.replyBytes()) + MAX_RETAINED_BYTES;
+        boolean retainsMuch = room.journalBytes() > room.retainableBytes() + MAX_RETAINED_BYTES;
         long upTo = retainsMuch ? leader.rounds.decided() : leader.publishing.awaitedRound();
         Live oldest = live.firstEntry().getValue();
         while (oldest.round <= upTo && leader.here.nowMs() - oldest.sinceMs >= RENEW_AFTER_MS) {

@@ -23,6 +23,9 @@ final class JournalRoom {
     /** No transaction prepares while a lane's intents and decisions are larger. */
     private static final int MAX_RECORD_BYTES = 6 << 20;
 
+    /** An election carries a shard's journal in one frame of 40 MiB, which must also hold the last write. */
+    private static final int MAX_RETAINABLE_BYTES = 24 << 20;
+
     private final LaneState here;
     private final @Nullable JournalRoom lane;
     private long heldBytes;
@@ -65,7 +68,13 @@ final class JournalRoom {
         }
     }
 
-    /** The same for the {@link LargeReplies}, which have limits of their own. */
+    /** The room for all records together with the rounds that they retain. */
+    long retainableBytes() {
+        long bytes = recordBytes + replyBytes;
+        return lane == null ? 2 * bytes : Math.max(bytes, Math.min(2 * bytes, MAX_RETAINABLE_BYTES));
+    }
+
+    /** The size of the {@link LargeReplies}, which have limits of their own. */
     long replyBytes() {
         return replyBytes;
     }
@@ -88,7 +97,7 @@ final class JournalRoom {
 
     /** Records and the rounds that they retain come on top, because only a further write can end them. */
     boolean hasRoom() {
-        long leastBytes = (lane == null ? LANE_BYTES : SHARD_BYTES) + 2 * (recordBytes + replyBytes);
+        long leastBytes = (lane == null ? LANE_BYTES : SHARD_BYTES) + retainableBytes();
         boolean fits = here.table().has(Feature.PARTIAL_ROUNDS)
                 ? heldBytes <= leastBytes + pageBytes() && journalBytes <= leastBytes + patchBytes()
                 : heldBytes <= leastBytes;

@@ -7,6 +7,8 @@ import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Forward;
 import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
+import dev.kvorum.core.node.link.FrameWriter;
+import dev.kvorum.core.node.link.Frames;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -112,6 +114,29 @@ class LargeRepliesTest {
         nodes.kill(0);
         writes.forEach(write -> assertThat(Answer.sizeBytes(answer(write))).isGreaterThan(bytes));
         assertThat(run("LLEN key")).isEqualTo(Answer.ONE);
+    }
+
+    @Test
+    void journalThatRepliesRetainStillFitsAFrame() {
+        push(5, 4_000_000);
+        nodes.lost = sent -> sent.message() instanceof Forwarded;
+        for (int pop = 0; pop < 3; pop++) {
+            nodes.submit(pop < 2 ? 2 : 1, request(pop == 0 ? "LPOP key" : "LPOP key 2"));
+            nodes.run(20);
+        }
+        for (int key = 0; key < 30; key++) {
+            nodes.submit(0, request("RPUSH {key}" + key + " " + "x".repeat(900_000)));
+            nodes.run(0);
+        }
+        nodes.sent.clear();
+        nodes.lost = _ -> false;
+        nodes.kill(0);
+        assertThat(run("LLEN key")).isEqualTo(Answer.ZERO);
+        for (ThreeLanes.Sent sent : nodes.sent) {
+            var frame = new FrameWriter();
+            frame.add(sent.message());
+            assertThat(frame.sizeBytes()).isLessThan(Frames.MAX_BYTES);
+        }
     }
 
     @Test
