@@ -20,6 +20,9 @@ final class ReplyRoom {
     /** The first try of a write gets this fraction of the credit that is left. */
     private static final int CREDIT_SHARES = 16;
 
+    /** This is enough for another try, because the home prolongs a long run. */
+    private static final int LEAST_TRY_MS = 500;
+
     private static final Failed DROPPED = Failed.unknown(
             ErrorCode.OVERLOADED,
             "the command has run, but this node has no memory for its reply, which only feature level 18 reserves");
@@ -127,7 +130,7 @@ final class ReplyRoom {
         while (!waiting.isEmpty()) {
             Write write = waiting.element();
             int leftMs = (int) (write.deadlineMs - nowMs);
-            if (leftMs <= write.request.timeoutMs() / 4) {
+            if (leftMs <= Math.min(LEAST_TRY_MS, write.request.timeoutMs() / 4)) {
                 shell.answer(waiting.remove().id, ReplyLimit.NO_ROOM);
             } else if (memory.takeForReply(write.roomBytes)) {
                 write.reservedBytes = write.roomBytes;

@@ -15,6 +15,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
@@ -176,6 +177,15 @@ class LaneLoopTest {
         assertThat(shell.replies.getLast().heapBytes()).isEqualTo(9_000);
         assertThat(shell.stores).isOne();
         assertThat(freeBytes[0]).isEqualTo(20_000);
+    }
+
+    @Test
+    void writeWhoseFirstTryTookMostOfALongTimeoutGetsItsSecond() {
+        List<ClientRequest> tries = new ArrayList<>();
+        var room = new ReplyRoom((_, request) -> tries.add(request), shell, 1);
+        room.ask(0, 1, INCREMENT.withTimeoutMs(10_000));
+        room.onReply(8_500, 1, new ClientReply.Failed(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "", 0, null, 1 << 20));
+        assertThat(tries).hasSize(2);
     }
 
     private void tick(int times) {
