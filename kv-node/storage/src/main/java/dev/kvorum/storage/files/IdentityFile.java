@@ -45,8 +45,11 @@ public final class IdentityFile {
     /** The format that may hold buckets with crossSlot, and their intents and decisions in the journals. */
     public static final int CROSS_SLOT = 12;
 
+    /** The format whose journals may hold large replies, which an older release would take for decisions. */
+    public static final int LARGE_REPLIES = 13;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = CROSS_SLOT;
+    public static final int FORMAT = LARGE_REPLIES;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
