@@ -1,5 +1,6 @@
 package dev.kvorum.server.memory;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -11,6 +12,9 @@ public final class Allowance {
     private final long mostBytes;
     private final AtomicLong usedBytes = new AtomicLong();
     private final AtomicLong refusals = new AtomicLong();
+
+    /** Whether some holding has {@linkplain Holding#tryOverdraw overdrawn} it, and is not released yet. */
+    final AtomicBoolean hasOverdraft = new AtomicBoolean();
 
     public Allowance(long mostBytes) {
         this.mostBytes = mostBytes;

@@ -8,6 +8,7 @@ public final class Holding {
 
     private final Allowance allowance;
     private long bytes;
+    private boolean isOverdraft;
 
     public Holding(Allowance allowance) {
         this.allowance = allowance;
@@ -42,8 +43,21 @@ public final class Holding {
         }
     }
 
+    /** Sets the size however much is taken, but only for one holding at a time, until that is released. */
+    public boolean tryOverdraw(long toBytes) {
+        isOverdraft |= allowance.hasOverdraft.compareAndSet(false, true);
+        if (isOverdraft) {
+            resize(toBytes);
+        }
+        return isOverdraft;
+    }
+
     public void release() {
         resize(0);
+        if (isOverdraft) {
+            isOverdraft = false;
+            allowance.hasOverdraft.set(false);
+        }
     }
 
     private boolean grown(boolean taken, long toBytes) {

@@ -15,7 +15,6 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Requests;
-import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.memory.Holding;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -44,7 +43,6 @@ public final class Download {
     private final Requests store;
     private final Levels levels;
     private final int timeoutMs;
-    private final Allowance memory;
     private final Holding holding;
     private final ArrayDeque<Future<ClientReply>> asked = new ArrayDeque<>();
     private int taken;
@@ -59,8 +57,7 @@ public final class Download {
         this.store = store;
         this.levels = levels(node);
         this.timeoutMs = config.now().requestTimeoutMs();
-        this.memory = config.budget().clients();
-        this.holding = new Holding(memory);
+        this.holding = new Holding(config.budget().clients());
         this.leftBytes = answer.count();
     }
 
@@ -101,10 +98,7 @@ public final class Download {
 
     /** The replies behind this one may be what fills the memory, so in the end one download at a time overdraws it. */
     private boolean takeMemory() {
-        if (++waits > PATIENT_WAITS && !memory.isOverdrawn()) {
-            holding.resize(HEAP_BYTES);
-        }
-        return holding.tryResizeFully(HEAP_BYTES);
+        return holding.tryResizeFully(HEAP_BYTES) || (++waits > PATIENT_WAITS && holding.tryOverdraw(HEAP_BYTES));
     }
 
     private byte[] bytes(ClientReply.Value read, int skippedBytes) {
