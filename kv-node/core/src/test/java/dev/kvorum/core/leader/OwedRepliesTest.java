@@ -52,6 +52,7 @@ class OwedRepliesTest implements OwedReplies.Shell {
     private final Map<Long, Consumer<ClientReply>> asked = new LinkedHashMap<>();
     private final List<Runnable> fileWork = new ArrayList<>();
     private final HeapScratch file = new HeapScratch();
+    private int fileCalls;
     private boolean isDiskFull;
     private boolean isConnected = true;
 
@@ -67,6 +68,7 @@ class OwedRepliesTest implements OwedReplies.Shell {
 
     @Override
     public <T> void onFile(Supplier<T> work, Consumer<@Nullable T> then) {
+        fileCalls++;
         fileWork.add(() -> then.accept(isDiskFull || !isConnected ? null : work.get()));
     }
 
@@ -96,6 +98,10 @@ class OwedRepliesTest implements OwedReplies.Shell {
 
     /** Pops a list of one-byte elements in two halves. */
     private List<Answer.Streamed> drain(int half) {
+        return runTwice(half, "LPOP key " + half);
+    }
+
+    private List<Answer.Streamed> runTwice(int half, String command) {
         nodes.exec(1, List.of(ThreeLanes.command("RPUSH key" + " e".repeat(2 * half))));
         nodes.machine(0).chargeTo(new NodeMemory() {
             @Override
@@ -103,7 +109,7 @@ class OwedRepliesTest implements OwedReplies.Shell {
                 return SPILL_BYTES;
             }
         });
-        List<Step> steps = Stream.of("LPOP key " + half, "LPOP key " + half, "EXISTS" + " key".repeat(5_000))
+        List<Step> steps = Stream.of(command, command, "EXISTS" + " key".repeat(5_000))
                 .map(line -> new Step(ThreeLanes.KEY, ThreeLanes.command(line)))
                 .toList();
         return write(new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON));
@@ -146,7 +152,8 @@ class OwedRepliesTest implements OwedReplies.Shell {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void readBeforeWritesLearnsWhetherItsCopyIsWhole(boolean crashes) {
-        List<Answer.Streamed> answers = drain(9_000);
+        List<Answer.Streamed> answers = runTwice(9_000, "LRANGE key 0 8999");
+        assertThat(answers).hasSize(2);
         List<Boolean> told = new ArrayList<>();
         owed = new OwedReplies(this);
         owed.copyFirst(nodes.nowMs(), answers, () -> isConnected, told::add);
@@ -156,6 +163,24 @@ class OwedRepliesTest implements OwedReplies.Shell {
         run(5_000);
 
         assertThat(told).containsExactly(!crashes);
+        if (!crashes) {
+            nodes.kill(0);
+            assertThat(answers.stream().map(this::receive)).containsExactly(9_000L, 9_000L);
+        }
+    }
+
+    @Test
+    void fullDiskIsTriedWithOnePartATick() {
+        isDiskFull = true;
+        List<Answer.Streamed> answers = drain(9_000);
+        for (int more = 0; more < 40; more++) {
+            owed.keep(nodes.nowMs(), answers, () -> isConnected);
+        }
+        run(10_000);
+        fileCalls = 0;
+        run(20 * OwedReplies.TICK_MS);
+
+        assertThat(fileCalls).isBetween(1, 20);
     }
 
     @Test

@@ -285,6 +285,11 @@ class WholeBucketIT extends OnRealNodes {
         int leader = first.home(shard).equals(nodes.id(0)) ? 0 : 1;
         try (var client = new Socket(nodes.host(1 - leader), 6379)) {
             client.setSoTimeout(30_000);
+            // A list is copied before it begins, if a write may overtake it.
+            client.getOutputStream().write("KV.BUCKET large\r\nLRANGE jobs 0 -1\r\nSET beside 1\r\n".getBytes(UTF_8));
+            assertThat(client.getInputStream().readNBytes(10)).asString(UTF_8).isEqualTo("+OK\r\n*20\r\n");
+            client.getInputStream().skipNBytes(20 * 1_000_012L);
+            assertThat(client.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("+OK\r\n");
             client.getOutputStream().write("KV.BUCKET large\r\nLPOP jobs 20\r\n".getBytes(UTF_8));
             assertThat(client.getInputStream().readNBytes(10)).asString(UTF_8).isEqualTo("+OK\r\n*20\r\n");
             nodes.stop(leader);

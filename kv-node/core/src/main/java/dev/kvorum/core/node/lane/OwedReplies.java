@@ -45,6 +45,9 @@ public final class OwedReplies {
 
     private static final int COPY_PATIENCE_MS = 4_000;
 
+    /** How long a read waits for its copy to begin behind others. Its list has no lease, and stays for a minute. */
+    private static final int QUEUE_PATIENCE_MS = 30_000;
+
     private static final ClientReply ABSENT = new ClientReply.Value(KvObject.ABSENT, 0, Achieved.NOTHING);
 
     /** What this class needs of its event loop. Each result comes in a later turn. */
@@ -74,12 +77,13 @@ public final class OwedReplies {
         long renewedMs;
         long reachedMs;
         boolean isClosed;
+        boolean hasFileFailed;
 
         /** Waits for the whole copy, as long as parts keep coming. */
         @Nullable
         Consumer<Boolean> whenCopied;
 
-        long copiedMs;
+        long awaitedUntilMs;
 
         Reply(BooleanSupplier isOwed, Scratch file) {
             this.isOwed = isOwed;
@@ -94,6 +98,9 @@ public final class OwedReplies {
     private int copying;
     private int lastPartBytes;
 
+    /** Each try of a failed file fetches a part, so all replies together get one a tick while the files fail. */
+    private boolean mayRetryFile;
+
     public OwedReplies(Shell shell) {
         this.shell = shell;
     }
@@ -106,7 +113,7 @@ public final class OwedReplies {
                 && !operation.onlyReads();
     }
 
-    /** The streamed answers that a door can make of the reply to a write. */
+    /** The streamed answers that a door can make of a reply. */
     public static List<Answer.Streamed> streamedIn(ClientRequest request, ClientReply reply) {
         List<Answer.Streamed> found = new ArrayList<>(0);
         if (reply instanceof ClientReply.Ran ran
@@ -138,12 +145,7 @@ public final class OwedReplies {
             elements.forEach(element -> collect(element, found));
         } else if (answer instanceof Answer.Pairs(List<Answer> elements)) {
             elements.forEach(element -> collect(element, found));
-        } else if (answer instanceof Answer.Streamed it
-                && (it.isString()
-                        || SpilledAnswer.holderOf(
-                                        new Key(it.bucket(), it.parts().getFirst()))
-                                != null)) {
-            // A node of 0.3.0 would take the renewal of a list without a holder for its end.
+        } else if (answer instanceof Answer.Streamed it) {
             found.add(it);
         }
     }
@@ -166,7 +168,10 @@ public final class OwedReplies {
     public void keep(long now, List<Answer.Streamed> answers, BooleanSupplier isOwed) {
         var reply = new Reply(isOwed, shell.newFile());
         answers.forEach(answer -> answer.parts().forEach(name -> reply.parts.add(new Key(answer.bucket(), name))));
-        reply.parts.forEach(part -> reply.leases.add(SpilledAnswer.withNumber(part, SpilledAnswer.RENEW)));
+        // A node of 0.3.0 would take the renewal of a list without a holder for its end.
+        reply.parts.stream()
+                .filter(part -> !SpilledAnswer.isPart(part) || SpilledAnswer.holderOf(part) != null)
+                .forEach(part -> reply.leases.add(SpilledAnswer.withNumber(part, SpilledAnswer.RENEW)));
         reply.toCopy.addAll(reply.parts);
         reply.unreadAnswers = answers.size();
         reply.restsUntilMs = now + 1;
@@ -182,13 +187,13 @@ public final class OwedReplies {
     public void copyFirst(long now, List<Answer.Streamed> answers, BooleanSupplier isOwed, Consumer<Boolean> then) {
         keep(now, answers, isOwed);
         replies.getLast().whenCopied = then;
-        replies.getLast().copiedMs = now;
+        replies.getLast().awaitedUntilMs = now + QUEUE_PATIENCE_MS;
     }
 
     private void reportCopy(Reply reply) {
         Consumer<Boolean> then = reply.whenCopied;
         boolean isWhole = reply.copied.size() == reply.parts.size();
-        if (then != null && (isWhole || reply.isClosed || nowMs - reply.copiedMs > COPY_PATIENCE_MS)) {
+        if (then != null && (isWhole || reply.isClosed || nowMs > reply.awaitedUntilMs)) {
             reply.whenCopied = null;
             retries.add(() -> then.accept(isWhole));
         }
@@ -270,6 +275,7 @@ public final class OwedReplies {
 
     public void onTick(long now) {
         nowMs = now;
+        mayRetryFile = true;
         for (Reply reply : replies) {
             if (reply.unreadAnswers > 0 && reply.isOwed.getAsBoolean()) {
                 renew(reply);
@@ -288,6 +294,10 @@ public final class OwedReplies {
     }
 
     private void renew(Reply reply) {
+        if (reply.leases.isEmpty() && reply.whenCopied != null) {
+            // Without leases, a wait behind other copies says nothing about the leader.
+            reply.reachedMs = nowMs;
+        }
         if (reply.toRenew.isEmpty() && nowMs - reply.renewedMs >= RENEW_MS) {
             reply.renewedMs = nowMs;
             reply.toRenew.addAll(reply.leases);
@@ -313,7 +323,8 @@ public final class OwedReplies {
         for (Reply reply : replies) {
             // A holder that does not answer its renewals must not keep the others' parts waiting.
             boolean isReady = nowMs >= reply.restsUntilMs && nowMs - reply.reachedMs < 3 * RENEW_MS;
-            while (isReady && copying < most && !reply.toCopy.isEmpty()) {
+            while (isReady && copying < most && !reply.toCopy.isEmpty() && (mayRetryFile || !reply.hasFileFailed)) {
+                mayRetryFile &= !reply.hasFileFailed;
                 copy(reply, reply.toCopy.remove());
             }
         }
@@ -321,13 +332,17 @@ public final class OwedReplies {
 
     private void copy(Reply reply, Key part) {
         copying++;
+        reply.awaitedUntilMs = Math.min(reply.awaitedUntilMs, nowMs + COPY_PATIENCE_MS);
         ask(reply, part, answer -> {
             KvObject object = objectOf(answer);
             if (object == null) {
                 onCopied(reply, part, null, answer instanceof Failed ? TICK_MS : RENEW_MS);
             } else {
-                shell.onFile(
-                        () -> reply.file.append(object.encode()), extent -> onCopied(reply, part, extent, RENEW_MS));
+                shell.onFile(() -> reply.file.append(object.encode()), extent -> {
+                    mayRetryFile |= reply.hasFileFailed && extent != null;
+                    reply.hasFileFailed = extent == null;
+                    onCopied(reply, part, extent, RENEW_MS);
+                });
             }
         });
     }
@@ -339,7 +354,7 @@ public final class OwedReplies {
             reply.restsUntilMs = nowMs + retryMs;
         } else {
             reply.copied.put(part, extent);
-            reply.copiedMs = nowMs;
+            reply.awaitedUntilMs = nowMs + COPY_PATIENCE_MS;
             lastPartBytes = extent.length();
         }
         if (reply.copied.size() == reply.parts.size()) {
