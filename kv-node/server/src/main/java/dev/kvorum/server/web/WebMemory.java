@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Charges what one HTTP connection keeps in memory to the {@link Budget}: the connection itself, requests that are
  * still arriving, and answers that the client has not taken. A client that takes none is disconnected when memory is
- * short. The answer to a write cannot be asked for again, so a connection that owes one is closed last. Used on the connection's event loop.
+ * short. The answer to a write cannot be asked for again, so a connection that owes one is closed last.
+ * Used on the connection's event loop.
  */
 final class WebMemory {
 
