@@ -37,6 +37,8 @@ class WholeBucketIT extends OnRealNodes {
         nodes.buckets.add(BucketSettings.led("redis").with(traits));
         nodes.buckets.add(BucketSettings.led("large")
                 .with(new BucketTraits(true, false, BucketTraits.MAX_LEADER_PAIR_BYTES, true)));
+        nodes.buckets.add(BucketSettings.led("spread")
+                .with(new BucketTraits(false, false, BucketTraits.MAX_LEADER_PAIR_BYTES, false)));
         nodes.foundAll();
         nodes.awaitFirstHomes();
         LoopbackNodes.awaitTrue(
@@ -56,6 +58,7 @@ class WholeBucketIT extends OnRealNodes {
         int slot = Slots.slotOf("redis".getBytes(UTF_8));
         assertThat(ask(0, "redis", "CLUSTER INFO")).contains("kvorum_slot_redis:" + slot, "kvorum_slot_:" + slot);
         flushesAtOnceDeleteEachKeyOnce();
+        listIsCopiedWhenAWriteOvertakesIt();
         poppedListOutlivesItsLeaderAndDelaysTheStopOfItsClientsNode();
     }
 
@@ -273,23 +276,33 @@ class WholeBucketIT extends OnRealNodes {
         assertThat(deletions(1) - before).isEqualTo(keys);
     }
 
-    private void poppedListOutlivesItsLeaderAndDelaysTheStopOfItsClientsNode() throws Exception {
+    private void pushTwentyMegabytes(String bucket) throws Exception {
         List<String> push = List.of("RPUSH", "jobs", "j".repeat(1_000_000));
         for (int length = 1; length <= 20; length++) {
-            assertThat(Redis.ask(nodes.host(0), 6379, List.of(List.of("KV.BUCKET", "large"), push))
+            assertThat(Redis.ask(nodes.host(0), 6379, List.of(List.of("KV.BUCKET", bucket), push))
                             .getLast())
                     .startsWith(":" + length);
         }
+    }
+
+    private void listIsCopiedWhenAWriteOvertakesIt() throws Exception {
+        pushTwentyMegabytes("spread");
+        try (var client = new Socket(nodes.host(0), 6379)) {
+            client.setSoTimeout(30_000);
+            client.getOutputStream().write("KV.BUCKET spread\r\nLRANGE jobs 0 -1\r\nSET beside 1\r\n".getBytes(UTF_8));
+            assertThat(client.getInputStream().readNBytes(10)).asString(UTF_8).isEqualTo("+OK\r\n*20\r\n");
+            client.getInputStream().skipNBytes(20 * 1_000_012L);
+            assertThat(client.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("+OK\r\n");
+        }
+    }
+
+    private void poppedListOutlivesItsLeaderAndDelaysTheStopOfItsClientsNode() throws Exception {
+        pushTwentyMegabytes("large");
         NodeProcess first = nodes.server(0).process();
         int shard = Objects.requireNonNull(first.founded()).ring().shardOf(Slots.slotOf("large".getBytes(UTF_8)));
         int leader = first.home(shard).equals(nodes.id(0)) ? 0 : 1;
         try (var client = new Socket(nodes.host(1 - leader), 6379)) {
             client.setSoTimeout(30_000);
-            // A list is copied before it begins, if a write may overtake it.
-            client.getOutputStream().write("KV.BUCKET large\r\nLRANGE jobs 0 -1\r\nSET beside 1\r\n".getBytes(UTF_8));
-            assertThat(client.getInputStream().readNBytes(10)).asString(UTF_8).isEqualTo("+OK\r\n*20\r\n");
-            client.getInputStream().skipNBytes(20 * 1_000_012L);
-            assertThat(client.getInputStream().readNBytes(5)).asString(UTF_8).isEqualTo("+OK\r\n");
             client.getOutputStream().write("KV.BUCKET large\r\nLPOP jobs 20\r\n".getBytes(UTF_8));
             assertThat(client.getInputStream().readNBytes(10)).asString(UTF_8).isEqualTo("+OK\r\n*20\r\n");
             nodes.stop(leader);
