@@ -42,6 +42,8 @@ final class BrokenPipeline {
     private long brokeAtMs;
     private long resumedAtMs;
     private long waitedMs;
+    private long gapMs;
+    private long longestGapMs;
     private @Nullable Runnable cancelTimer;
 
     BrokenPipeline(Shell shell, ReplyQueue replies, Runnable onPaused) {
@@ -80,6 +82,7 @@ final class BrokenPipeline {
             isOn = true;
             brokeAtMs = shell.nowMs();
             waitedMs = 0;
+            longestGapMs = 0;
         }
         return true;
     }
@@ -94,11 +97,14 @@ final class BrokenPipeline {
         return isOn && !hasPaused && (shell.pipelinePauseMs() > 0 || isCatchingUp);
     }
 
-    /** Whether the client has kept the pipeline open for too long, as the many callers of a shared connection do. */
+    /**
+     * Whether to close in place of reading the bytes that have just arrived. The client has kept the pipeline open for
+     * too long, as the callers of a shared connection do. It may send the unread commands again on a new connection,
+     * so the end falls into a long gap, and not between commands that were sent together.
+     */
     boolean isEndless() {
-        return awaitsPause()
-                && shell.pipelinePauseMs() > 0
-                && waitedMs > (long) PAUSES_UNTIL_CLOSING * shell.pipelinePauseMs();
+        long limitMs = (long) PAUSES_UNTIL_CLOSING * shell.pipelinePauseMs();
+        return isOn && limitMs > 0 && gapMs > 0 && waitedMs > (2 * gapMs >= longestGapMs ? limitMs : 2 * limitMs);
     }
 
     /** Bytes arrive behind commands that have not begun, so they belong to the same pipeline. */
@@ -112,7 +118,9 @@ final class BrokenPipeline {
         if (isOn) {
             lastError = hasNewErrors ? replies.added() : lastError;
             hasNewErrors = false;
-            waitedMs += awaitsPause() ? nowMs - Math.max(silentSinceMs, brokeAtMs) : 0;
+            gapMs = awaitsPause() ? nowMs - Math.max(silentSinceMs, brokeAtMs) : 0;
+            longestGapMs = Math.max(longestGapMs, gapMs);
+            waitedMs += gapMs;
             isOn = awaitsPause() || replies.removed() < lastError || unsentBytes > 0;
             isCatchingUp &= nowMs - resumedAtMs < CATCH_UP_MS;
         }

@@ -160,6 +160,10 @@ public final class Connection {
             broken.onBytesBehindCommands(lastReadMs);
         } else {
             broken.onBytes(lastReadMs, output.unsentBytes());
+            if (broken.isEndless()) {
+                endWhenAnswered();
+                return;
+            }
         }
         append.run();
         if (isHeld && isOpen()) {
@@ -462,9 +466,6 @@ public final class Connection {
         isHeld = hasMore || mustHold();
         if (isOpen()) {
             input.keepRest();
-        }
-        if (broken.isEndless() && !input.hasCommands()) {
-            endWhenAnswered();
         }
         if (!isOpen()) {
             mayStillSend |= input.hasCommands() || broken.isOn();
