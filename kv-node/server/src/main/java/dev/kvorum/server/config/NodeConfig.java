@@ -18,8 +18,9 @@ import java.nio.file.Path;
  *     below 4 cores, and otherwise cores − 1, at most 8.
  * @param stopGraceMs how long a stopping node waits for requests in flight before it closes their connections. The
  *     shutdown must finish before Kubernetes kills the process.
- * @param stopReplyGraceMs how long a stopping node goes on sending large replies to Redis clients that are still
- *     reading, and to their nodes. It counts from the start of the shutdown, like {@code stopGraceMs}.
+ * @param stopReplyGraceMs how long a stopping node goes on answering the begun commands of Redis clients that are
+ *     still reading, and sending large replies to other nodes. It counts from the start of the shutdown, like
+ *     {@code stopGraceMs}. The operator's pods are killed after 60 s, so keep it below 45 s there.
  */
 public record NodeConfig(
         @Setting(otherwise = "the host's name") String name,
