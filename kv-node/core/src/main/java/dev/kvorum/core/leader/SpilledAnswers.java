@@ -12,6 +12,7 @@ import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The answers that this lane's leaders have left in scratch files, until the clients' nodes have read them. */
@@ -28,7 +29,7 @@ final class SpilledAnswers {
     private final Shared shared;
 
     /** In the order in which they expire. */
-    private final LinkedHashMap<Long, Kept> byId = new LinkedHashMap<>(0);
+    private final SequencedMap<Long, Kept> byId = new LinkedHashMap<>(0);
 
     private volatile long lowestOwedId = Long.MAX_VALUE;
 

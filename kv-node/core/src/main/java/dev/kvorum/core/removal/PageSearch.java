@@ -9,6 +9,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.LinkedHashMap;
+import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +39,7 @@ final class PageSearch {
     private final BiConsumer<Key, KvObject> found;
 
     /** The search that has read a page last is at the end, so that a long one holds up no other. */
-    private final LinkedHashMap<Area, Search> searches = new LinkedHashMap<>(0);
+    private final SequencedMap<Area, Search> searches = new LinkedHashMap<>(0);
 
     private @Nullable Search reading;
     private long scanId;
