@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -146,7 +147,7 @@ public final class ConnectionRun {
     }
 
     private void checkStored(Patience patience) {
-        new LinkedHashMap<>(countsAtKill).forEach((counter, atKill) -> {
+        new TreeMap<>(countsAtKill).forEach((counter, atKill) -> {
             Answer now = await(patience, Words.of("HGET", counter, "n"));
             Violation.unless(
                     now.equals(atKill), "C3: %s was %s after CLIENT KILL, and is now %s", counter, atKill, now);
