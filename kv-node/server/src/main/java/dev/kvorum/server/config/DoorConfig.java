@@ -98,7 +98,7 @@ public record DoorConfig(
         @Setting(byDefault = "1024", least = 1, most = 65_536)
         int respPipelineDepth,
 
-        @Setting(byDefault = "50", unit = "ms", least = 0, most = 10_000, live = true)
+        @Setting(byDefault = "50", unit = "ms", least = 0, most = 10_000)
         int respPipelinePauseMs,
 
         @Setting(byDefault = "262144", unit = "bytes", least = 16_384, most = 67_108_864)
