@@ -132,6 +132,10 @@ public final class Streams {
     }
 
     private void pull(Inflow flow) {
+        if (closed) {
+            // A stream that the stop has ended frees its thread before the queued ones have been ended.
+            return;
+        }
         long id = flow.pull.id();
         try {
             LOG.debug("{} has its thread", flow.pull);
