@@ -11,13 +11,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>RESP does not mark the end of a pipeline. But a client that still lacks a reply when it sends a command is
  * pipelining. So the connection withholds its last reply until the client pauses, and the pipeline ends only when that
- * reply has left. A client that goes on sending is never let through: its connection ends instead.
+ * reply has left. A client that goes on sending, as the callers of a shared connection do, is never let through: its
+ * connection ends instead. Its library may send unanswered commands again on a new connection, where they would run.
+ * So the end falls early into one of its longer gaps, when all commands can be answered before the next is sent.
  */
 final class BrokenPipeline {
     /** A pipeline that arrives in pieces may wait for a retransmission, or for the program that produces it. */
     private static final int PAUSES_BETWEEN_PIECES = 5;
 
     private static final int PAUSES_UNTIL_CLOSING = 20;
+    private static final long NS_PER_MS = 1_000_000;
 
     /** Even where no pause is awaited, bytes that have waited in the socket get so long to arrive. */
     private static final int CATCH_UP_MS = 20;
@@ -39,11 +42,15 @@ final class BrokenPipeline {
     private boolean hasPaused;
     private boolean isCatchingUp;
     private long silentSinceMs;
-    private long brokeAtMs;
     private long resumedAtMs;
-    private long waitedMs;
-    private long gapMs;
-    private long longestGapMs;
+    private boolean isInLongGap;
+    private long gapBeganNs;
+    private long waitedNs;
+    private boolean wasGapLong;
+
+    /** A moving average in which each gap counts by its length, so that those within a burst hardly count. */
+    private long usualGapNs;
+
     private @Nullable Runnable cancelTimer;
 
     BrokenPipeline(Shell shell, ReplyQueue replies, Runnable onPaused) {
@@ -80,9 +87,10 @@ final class BrokenPipeline {
         hasNewErrors = true;
         if (!isOn) {
             isOn = true;
-            brokeAtMs = shell.nowMs();
-            waitedMs = 0;
-            longestGapMs = 0;
+            gapBeganNs = shell.nowNs();
+            waitedNs = 0;
+            usualGapNs = 0;
+            isInLongGap = false;
         }
         return true;
     }
@@ -97,14 +105,25 @@ final class BrokenPipeline {
         return isOn && !hasPaused && (shell.pipelinePauseMs() > 0 || isCatchingUp);
     }
 
+    /** Whether to close now, if all commands can be answered at once. */
+    boolean isEndlessAndSilent() {
+        return isInLongGap;
+    }
+
     /**
-     * Whether to close in place of reading the bytes that have just arrived. The client has kept the pipeline open for
-     * too long, as the callers of a shared connection do. It may send the unread commands again on a new connection,
-     * so the end falls into a long gap, and not between commands that were sent together.
+     * Whether to close in place of reading the bytes that have just arrived, because no gap was long enough for a
+     * timer. The commands of a burst, which may belong together, then all remain unanswered.
      */
-    boolean isEndless() {
-        long limitMs = (long) PAUSES_UNTIL_CLOSING * shell.pipelinePauseMs();
-        return isOn && limitMs > 0 && gapMs > 0 && waitedMs > (2 * gapMs >= longestGapMs ? limitMs : 2 * limitMs);
+    boolean isEndlessAndDense() {
+        return wasGapLong && hasWaited(2 * PAUSES_UNTIL_CLOSING);
+    }
+
+    private boolean hasWaited(int pauses) {
+        return isOn && shell.pipelinePauseMs() > 0 && waitedNs > NS_PER_MS * pauses * shell.pipelinePauseMs();
+    }
+
+    private long longGapNs() {
+        return usualGapNs / 3;
     }
 
     /** Bytes arrive behind commands that have not begun, so they belong to the same pipeline. */
@@ -118,14 +137,20 @@ final class BrokenPipeline {
         if (isOn) {
             lastError = hasNewErrors ? replies.added() : lastError;
             hasNewErrors = false;
-            gapMs = awaitsPause() ? nowMs - Math.max(silentSinceMs, brokeAtMs) : 0;
-            longestGapMs = Math.max(longestGapMs, gapMs);
-            waitedMs += gapMs;
+            addGap(awaitsPause() ? shell.nowNs() - gapBeganNs : 0);
             isOn = awaitsPause() || replies.removed() < lastError || unsentBytes > 0;
             isCatchingUp &= nowMs - resumedAtMs < CATCH_UP_MS;
         }
         arrivesInPieces = isOn || !replies.isEmpty();
         restartPause(nowMs);
+    }
+
+    private void addGap(long gapNs) {
+        long windowUs = 1_000L * PAUSES_BETWEEN_PIECES * Math.max(1, shell.pipelinePauseMs());
+        long countedNs = Math.min(gapNs, 1_000 * windowUs);
+        usualGapNs += Math.floorDiv((countedNs - usualGapNs) * (countedNs / 1_000), windowUs);
+        wasGapLong = gapNs > longGapNs();
+        waitedNs += gapNs;
     }
 
     /** The time in which the node did not read was no pause of the client, whose bytes may have waited meanwhile. */
@@ -137,7 +162,9 @@ final class BrokenPipeline {
 
     private void restartPause(long nowMs) {
         silentSinceMs = nowMs;
+        gapBeganNs = isOn ? shell.nowNs() : gapBeganNs;
         hasPaused = false;
+        isInLongGap = false;
         if (cancelTimer != null) {
             cancelTimer.run();
             cancelTimer = null;
@@ -146,13 +173,27 @@ final class BrokenPipeline {
 
     /** The socket is being read, and no command waits. */
     void watchForPause() {
-        if (cancelTimer == null) {
-            long pauseMs = (long) shell.pipelinePauseMs() * (arrivesInPieces ? PAUSES_BETWEEN_PIECES : 1);
-            // If the node itself has stalled, bytes may wait in the socket. It is read between the two timers.
-            cancelTimer = shell.after(
-                    Math.max(1, silentSinceMs + pauseMs - shell.nowMs()),
-                    () -> cancelTimer = shell.after(1, this::becomePaused));
+        if (cancelTimer != null) {
+            return;
         }
+        if (!isInLongGap && hasWaited(PAUSES_UNTIL_CLOSING)) {
+            afterSilence(longGapNs() / NS_PER_MS, this::becomeSilent);
+        } else {
+            long pauses = arrivesInPieces ? PAUSES_BETWEEN_PIECES : 1;
+            afterSilence(pauses * shell.pipelinePauseMs(), this::becomePaused);
+        }
+    }
+
+    /** If the node itself has stalled, bytes may wait in the socket. It is read between the two timers. */
+    private void afterSilence(long silenceMs, Runnable task) {
+        cancelTimer = shell.after(
+                Math.max(1, silentSinceMs + silenceMs - shell.nowMs()), () -> cancelTimer = shell.after(1, task));
+    }
+
+    private void becomeSilent() {
+        cancelTimer = null;
+        isInLongGap = true;
+        onPaused.run();
     }
 
     private void becomePaused() {

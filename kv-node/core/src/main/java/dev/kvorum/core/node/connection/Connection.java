@@ -160,7 +160,7 @@ public final class Connection {
             broken.onBytesBehindCommands(lastReadMs);
         } else {
             broken.onBytes(lastReadMs, output.unsentBytes());
-            if (broken.isEndless()) {
+            if (broken.isEndlessAndDense()) {
                 endWhenAnswered();
                 return;
             }
@@ -497,7 +497,9 @@ public final class Connection {
     private void flush() {
         output.flush();
         writesDelivered = owesNothing() ? pipeline.writesBegun() : writesDelivered;
-        if (awaitsPause()) {
+        if (awaitsPause() && broken.isEndlessAndSilent() && !runsAlone && replies.isEmptyButForOneDone()) {
+            endWhenAnswered();
+        } else if (awaitsPause()) {
             intake.flow();
             broken.watchForPause();
         }

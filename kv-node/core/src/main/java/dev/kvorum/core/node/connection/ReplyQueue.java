@@ -71,6 +71,11 @@ public final class ReplyQueue {
         }
     }
 
+    /** Whether all replies have left, except perhaps one that is ready. */
+    boolean isEmptyButForOneDone() {
+        return first == null || (first.next == null && first.isDone());
+    }
+
     boolean hasAppliedWriteBehindFirst() {
         PendingReply each = first == null ? null : first.next;
         while (each != null && !each.isOfAppliedWrite) {
