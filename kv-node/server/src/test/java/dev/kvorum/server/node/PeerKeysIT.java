@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -170,6 +171,23 @@ class PeerKeysIT {
                     .isEqualTo(2);
         }
         assertThat(Redis.call(nodes.host(0), "SET", "k", "v")).isEqualTo("+OK\r\n");
+    }
+
+    @Test
+    void keysThatHangCostClientsNothingAndAreReadAgainAfterwards() throws Exception {
+        assumeTrue(HungFiles.isAvailable(), "python3 is not installed");
+        foundWith(1);
+        nodes.awaitFirstHomes();
+        try (var hung = new HungFiles(
+                keys.stream().map(each -> each.path().resolve("policy.yaml")).toList())) {
+            hung.awaitReaders();
+            for (int node = 0; node < NODES; node++) {
+                assertThat(Redis.call(nodes.host(node), "SET", "k", "v")).isEqualTo("+OK\r\n");
+                assertThat(Redis.call(nodes.host(node), "DBSIZE")).matches(":[01]\r\n");
+                assertThat(reported(node).getString("use")).isEqualTo("1");
+            }
+        }
+        step(1, 1, 2);
     }
 
     private void greetAsStrangers(int node) throws Exception {
