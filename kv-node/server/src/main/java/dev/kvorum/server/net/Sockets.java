@@ -4,7 +4,9 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelInitializer;
 import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.socket.DatagramChannel;
@@ -26,6 +28,12 @@ import org.jspecify.annotations.Nullable;
  * LateConnections}. Both need Netty's server bootstrap, which Vert.x exposes only to a transport.
  */
 public final class Sockets implements Transport, io.vertx.core.transport.Transport {
+
+    /**
+     * Vert.x would read one datagram in each turn of the loop. The turns of a busy loop are rarer than pings, which
+     * would then queue for seconds, and look like a slow network or a dead peer.
+     */
+    private static final int DATAGRAMS_PER_TURN = 256;
 
     private final io.vertx.core.transport.Transport chosen = Epoll.isAvailable() ? EPOLL : NIO;
     private final Transport plain = chosen.implementation();
@@ -75,6 +83,13 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
     @Override
     public void configure(DatagramChannel channel, DatagramSocketOptions options) {
         plain.configure(channel, options);
+        channel.pipeline().addFirst(new ChannelInitializer<DatagramChannel>() {
+            @Override
+            protected void initChannel(DatagramChannel registered) {
+                MaxMessagesRecvByteBufAllocator reads = registered.config().getRecvByteBufAllocator();
+                reads.maxMessagesPerRead(DATAGRAMS_PER_TURN);
+            }
+        });
     }
 
     @Override
