@@ -37,6 +37,8 @@ public final class RespDoor {
      */
     private static final int SPREAD_MS = 1_000;
 
+    private static final int BUSY_GRACE_MS = 2_000;
+
     private static final int REDIRECT_LOOK_MS = 250;
 
     /** A stopping node does not wait for a client whose socket has taken nothing for so long. */
@@ -134,12 +136,16 @@ public final class RespDoor {
                 .mapEmpty();
     }
 
-    /** Closes each present connection when all that its client has sent is answered. */
+    /**
+     * Closes each present connection when all that its client has sent is answered. That may never be so for a shared
+     * connection to a slow node, so it soon begins no further command.
+     */
     public void closeConnections() {
         for (RespConnection connection : acceptor.connections()) {
             vertx.setTimer(ThreadLocalRandom.current().nextLong(1, SPREAD_MS), due -> {
                 if (connection.machine().isOpen()) {
                     connection.leave();
+                    loop.after(BUSY_GRACE_MS, () -> connection.tell(Connection::endWhenAnswered));
                 }
             });
         }

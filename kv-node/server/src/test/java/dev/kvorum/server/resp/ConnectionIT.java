@@ -27,7 +27,8 @@ class ConnectionIT {
 
     private final DoorFixture fixture = new DoorFixture();
     private final DoorSettings settings = DoorFixture.doors();
-    private final int port = fixture.listen(fixture.respDoor(settings));
+    private final RespDoor door = fixture.respDoor(settings);
+    private final int port = fixture.listen(door);
     private final RawSocket client = new RawSocket(port);
     private final RawSocket other = new RawSocket(port);
 
@@ -166,6 +167,21 @@ class ConnectionIT {
         client.send("LPOP q\r\n*x\r\n" + "PING\r\n".repeat(4_000_000));
 
         assertThat(client.readAll()).startsWith(BULK + "-ERR Protocol error");
+    }
+
+    @Test
+    void aSlowNodeAlsoClosesAConnectionThatAlwaysAwaitsAReply() {
+        fixture.run(fixture.requests::hold);
+        client.send("INCR n\r\n");
+        fixture.waitUntilHeld(1);
+        fixture.run(door::closeConnections);
+        // The loop runs its timers in order, so these two follow those of the door.
+        fixture.on(() -> fixture.vertx.timer(1_001).compose(_ -> fixture.vertx.timer(2_001)));
+
+        client.send("INCR n\r\n");
+        fixture.run(fixture.requests::release);
+
+        assertThat(client.readAll()).isEqualTo(":1\r\n");
     }
 
     @Test
