@@ -40,6 +40,9 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
      */
     private static final List<Integer> DISMISS_AFTER_MS = List.of(5_000, 5_000, 10_000, 20_000);
 
+    /** Writes that need no sync still wait behind a test's, which matters when a quorum needs this node. */
+    private static final int NEEDED_DISK_TEST_EVERY_MS = 30_000;
+
     /** Loops that are this late will not keep up without the homes either. */
     private static final int HOPELESS_LAG_MS = 1_000;
 
@@ -78,6 +81,7 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
     private long worseAtMs;
     private long severeAtMs = Long.MIN_VALUE / 2;
     private long handsOverAtMs = Long.MIN_VALUE;
+    private long testedDiskMs = Long.MIN_VALUE / 2;
     private int dismissals;
     private long dismissedMs = Long.MIN_VALUE;
     private boolean isDiskCompared;
@@ -210,7 +214,9 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
     }
 
     private void tell(Consumer<? super OutlierEffect> out) {
-        Speed slow = samples.present().diskMs() == Samples.MAX_MS ? Speed.STALLED : Speed.SLOW;
+        // A quorum that needs this node can still read, and write without a sync.
+        boolean refuses = samples.present().diskMs() == Samples.MAX_MS && !needed.isStrong();
+        Speed slow = refuses ? Speed.STALLED : Speed.SLOW;
         Speed speed = stage == Stage.NONE ? Speed.NORMAL : slow;
         if (speed != toldSpeed) {
             toldSpeed = speed;
@@ -231,8 +237,11 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
     private void act(long nowMs, @Nullable Symptom found, Consumer<? super OutlierEffect> out) {
         // A stalled node refuses the writes that would show that its disk works again.
         boolean awaitsDisk = cause == Symptom.DISK || toldSpeed == Speed.STALLED;
-        if (isDiskCompared || (mode != Mode.OFF && found == Symptom.DISK) || awaitsDisk) {
+        boolean isDue = (awaitsDisk || (mode != Mode.OFF && found == Symptom.DISK))
+                && (nowMs - testedDiskMs >= NEEDED_DISK_TEST_EVERY_MS || peers.areMajority(Peer::isWell));
+        if (isDiskCompared || isDue) {
             isDiskCompared = false;
+            testedDiskMs = nowMs;
             out.accept(new OutlierEffect.TestDisk());
         }
         if (stage != Stage.NONE && nowMs >= handsOverAtMs) {

@@ -145,6 +145,24 @@ class OutlierDetectorTest {
         assertThat(effects).contains(new OutlierEffect.TestDisk());
     }
 
+    @Test
+    void aStalledNodeThatAQuorumNeedsRefusesNothingAndRarelyTestsItsDisk() {
+        begin(Feature.KNOWN_LEVEL);
+        diskMs = 5_000;
+        pass(10_000);
+        arrives = send -> send.to().equals(NODES.getLast());
+        pass(6_000);
+        assertThat(effects)
+                .filteredOn(OutlierEffect.TellLanes.class::isInstance)
+                .endsWith(
+                        new OutlierEffect.TellLanes(new SpeedChanged(Speed.STALLED)),
+                        new OutlierEffect.TellLanes(new SpeedChanged(Speed.SLOW)));
+
+        effects.clear();
+        pass(60_000);
+        assertThat(effects).filteredOn(OutlierEffect.TestDisk.class::isInstance).hasSize(2);
+    }
+
     private void begin(int featureLevel) {
         BucketSettings bucket = BucketSettings.named(Bootstrap.DEFAULT_BUCKET);
         AuthorityState first = Rules.found(new Bootstrap(
