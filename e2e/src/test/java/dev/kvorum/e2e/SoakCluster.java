@@ -174,6 +174,12 @@ final class SoakCluster implements AutoCloseable {
                                 .equals("True"));
     }
 
+    /** Waits until the autoscaler has forgotten the first writes, and then lets it grow the cluster. */
+    void allowSixNodes() {
+        await("the autoscaler wants no more nodes", () -> field(".status.autoscaler.reason").startsWith("Steady"));
+        ground.run("patch", "kvc/" + name, "--type=merge", "-p", "{\"spec\":{\"autoscaling\":{\"maxReplicas\":6}}}");
+    }
+
     String field(String path) {
         return ground.run("get", "kvc/" + name, "-o", "jsonpath={" + path + "}");
     }

@@ -114,6 +114,8 @@ class SoakE2E {
             load.start(cluster.javaClient());
             links.delay(ROUND_TRIP);
             cluster.syncs().delayAll(SYNC);
+            load.awaitProgress();
+            cluster.allowSixNodes();
             begunNs = System.nanoTime();
             for (Node node : firstNodes) {
                 load.startOn(node.name(), bucket -> cluster.clientOf(node, bucket), availability, timeline);

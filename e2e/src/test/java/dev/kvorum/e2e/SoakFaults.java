@@ -106,6 +106,7 @@ final class SoakFaults {
         }
         Kind kind = CHOSEN.isEmpty() ? due.removeLast() : CHOSEN.get(count % CHOSEN.size());
         Node leader = cluster.redisLeader();
+        List<Cleanup> reservations = reserveCpu();
         double from = timeline.now();
         System.out.printf("%5.0f s: %s, at %s%n", from, kind.title, Instant.now());
         Effect effect = new Effect("did not end", List.of());
@@ -116,6 +117,7 @@ final class SoakFaults {
             System.out.printf("%5.0f s:   %s%n", timeline.now(), effect.detail);
         }
         var span = new Timeline.Span(from, timeline.now());
+        reservations.forEach(Cleanup::close);
         List<String> healthy = new ArrayList<>(cluster.firstNodes());
         effect.excused.forEach(node -> healthy.remove(node.name()));
         count++;
@@ -124,6 +126,17 @@ final class SoakFaults {
         SoakCluster.await("all nodes serve", () -> cluster.findNodes().stream().allMatch(cluster::serves));
         assertNoCrash();
         return new Injected(kind.title, span, healthy);
+    }
+
+    /** A process that starts would otherwise take most of the two cores, whereas a pod has a CPU of its own. */
+    private List<Cleanup> reserveCpu() throws IOException {
+        List<Cleanup> reservations = new ArrayList<>();
+        for (Node node : cluster.findNodes()) {
+            if (cluster.isReady(node)) {
+                reservations.add(CpuCgroups.reserve(pid(node)));
+            }
+        }
+        return reservations;
     }
 
     /** Kubernetes counts a restart when a container ends by itself or is killed, but not when its pod is deleted. */

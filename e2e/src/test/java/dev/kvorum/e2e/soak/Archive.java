@@ -39,6 +39,22 @@ final class Archive implements Application {
         }
     }
 
+    /** Reads several keys in each step. The autoscaler counts each, but together they take less CPU time. */
+    Application inBatchesOf(int count) {
+        return new Application() {
+            @Override
+            public boolean step(RoamingClient client, SplittableRandom random) {
+                read(client, keys(random.nextInt(KEYS - count), count));
+                return true;
+            }
+
+            @Override
+            public void verify(RoamingClient client) {
+                Archive.this.verify(client);
+            }
+        };
+    }
+
     private static void read(RoamingClient client, List<String> keys) {
         List<Said> replies = client.call("MGET", keys).elements();
         for (int i = 0; i < keys.size(); i++) {

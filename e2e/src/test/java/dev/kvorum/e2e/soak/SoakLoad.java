@@ -29,9 +29,13 @@ public final class SoakLoad implements AutoCloseable {
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
-    private static final int PAUSE_MS = 150;
-    private static final int RUSH_CLIENTS = 14;
-    private static final int RUSH_PAUSE_MS = 30;
+
+    /** Six nodes and the clients share two cores, of which enough must stay free to judge availability. */
+    private static final int PAUSE_MS = 400;
+
+    private static final int RUSH_CLIENTS = 4;
+    private static final int RUSH_KEYS = 16;
+    private static final int RUSH_PAUSE_MS = 150;
 
     /** Clients move on now and then, or the nodes that have just started would have none. */
     private static final int STEPS_PER_CONNECTION = 200;
@@ -56,13 +60,15 @@ public final class SoakLoad implements AutoCloseable {
     }
 
     public void start(KvorumClient java) {
+        // A watch fails if it cannot begin in time, so it begins before the load.
+        var watched = new WatchedKeys(java.bucket("locks"));
         prepare("default", client -> {
             archive.fill(client);
             return archive;
         });
         start("archive reads", "default", PAUSE_MS, archive);
         for (int i = 0; i < RUSH_CLIENTS; i++) {
-            run(new Client("reads in a rush", "default", archive), RUSH_PAUSE_MS, () -> isRush);
+            run(new Client("reads in a rush", "default", archive.inBatchesOf(RUSH_KEYS)), RUSH_PAUSE_MS, () -> isRush);
         }
         for (String bucket : List.of("default", "lww", "locks", "spread")) {
             start("keys", bucket, PAUSE_MS, new OverwrittenKeys("key:", 300, new Values(9_000), Promise.LATEST));
@@ -82,9 +88,9 @@ public final class SoakLoad implements AutoCloseable {
         startQueue("list jobs", "redis", JobQueue.inAList());
         startQueue("list jobs", "spread", JobQueue.inAList());
         startQueue("stream jobs", "redis", prepare("redis", JobQueue::inAStream));
-        start("histories", "redis", 10 * PAUSE_MS, new Histories());
+        start("histories", "redis", 4 * PAUSE_MS, new Histories());
         startTransfers();
-        start("watched writes", "locks", PAUSE_MS, new WatchedKeys(java.bucket("locks")));
+        start("watched writes", "locks", PAUSE_MS, watched);
     }
 
     /**
@@ -177,7 +183,7 @@ public final class SoakLoad implements AutoCloseable {
         start("transfers by MULTI", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByMulti));
         start("transfers by WATCH", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByWatch));
         start("transfers by script", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByScript));
-        start("audits", "spread", 20 * PAUSE_MS, onAccounts(Accounts::auditInAnyWay));
+        start("audits", "spread", 8 * PAUSE_MS, onAccounts(Accounts::auditInAnyWay));
     }
 
     private static Application onAccounts(BiPredicate<RoamingClient, SplittableRandom> step) {

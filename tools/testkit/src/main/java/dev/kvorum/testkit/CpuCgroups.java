@@ -4,8 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 
-/** Makes the kernel throttle processes as under a container's CPU limit, with cgroups of version 1 or 2. Needs root. */
+/** Gives processes a container's CPU limit or request, with cgroups of version 1 or 2. Needs root. */
 public final class CpuCgroups {
 
     private static final int KUBERNETES_PERIOD_US = 100_000;
@@ -24,10 +25,21 @@ public final class CpuCgroups {
 
     /** Limits a process, unless it has ended. Closing the result moves it to the {@link #parent}. */
     public static Cleanup throttle(long pid, int millicores) throws IOException {
-        Path group = Files.createDirectory(parent(Path.of("/")).resolve("kvorum-throttled-" + pid));
+        return move(pid, "kvorum-throttled-", OptionalInt.of(millicores));
+    }
+
+    /** Gives a process a share of the CPU however many threads others run, as a container's CPU request does. */
+    public static Cleanup reserve(long pid) throws IOException {
+        return move(pid, "kvorum-reserved-", OptionalInt.empty());
+    }
+
+    private static Cleanup move(long pid, String prefix, OptionalInt millicores) throws IOException {
+        Path group = Files.createDirectory(parent(Path.of("/")).resolve(prefix + pid));
         var cleanup = new Cleanup(REMOVE, group.toString());
         try {
-            setQuota(group, millicores, KUBERNETES_PERIOD_US);
+            if (millicores.isPresent()) {
+                setQuota(group, millicores.getAsInt(), KUBERNETES_PERIOD_US);
+            }
             Files.writeString(group.resolve("cgroup.procs"), Long.toString(pid));
         } catch (IOException refused) {
             if (ProcessHandle.of(pid).isPresent()) {
