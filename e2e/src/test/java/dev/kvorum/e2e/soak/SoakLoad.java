@@ -60,8 +60,8 @@ public final class SoakLoad implements AutoCloseable {
     }
 
     public void start(KvorumClient java) {
-        // A watch fails if it cannot begin in time, so it begins before the load.
         var watched = new WatchedKeys(java.bucket("locks"));
+        watched.awaitBeginning();
         prepare("default", client -> {
             archive.fill(client);
             return archive;

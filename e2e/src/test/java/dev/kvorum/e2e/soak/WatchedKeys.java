@@ -50,12 +50,23 @@ final class WatchedKeys implements Application {
     private final Map<Key, Long> shown = new ConcurrentHashMap<>();
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final Bucket bucket;
-    private final Watch watch;
+    private Watch watch;
     private long last;
 
     WatchedKeys(Bucket bucket) {
         this.bucket = bucket;
         this.watch = bucket.watch(WatchOptions.prefix(PREFIX), this::onEvent);
+    }
+
+    /** A watch fails if it cannot begin in time, and this JVM's first TLS handshake can take longer than that. */
+    void awaitBeginning() {
+        Pause.until("the watch has begun", DELIVERY, Duration.ofMillis(200), () -> {
+            if (watch.ended().cause() instanceof KvorumException failure && failure.code() == TIMEOUT) {
+                watch = bucket.watch(WatchOptions.prefix(PREFIX), this::onEvent);
+            }
+            var _ = bucket.put(Key.of(PREFIX + "first"), Value.text("0"), WriteOptions.defaults());
+            return !shown.isEmpty();
+        });
     }
 
     @Override
