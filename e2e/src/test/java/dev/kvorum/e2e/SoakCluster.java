@@ -176,7 +176,9 @@ final class SoakCluster implements AutoCloseable {
 
     /** Waits until the autoscaler has forgotten the first writes, and then lets it grow the cluster. */
     void allowSixNodes() {
-        await("the autoscaler wants no more nodes", () -> field(".status.autoscaler.reason").startsWith("Steady"));
+        await(
+                "the autoscaler wants no more nodes",
+                () -> field(".status.autoscaler.reason").startsWith("Steady"));
         ground.run("patch", "kvc/" + name, "--type=merge", "-p", "{\"spec\":{\"autoscaling\":{\"maxReplicas\":6}}}");
     }
 
