@@ -26,7 +26,7 @@ class EndlessPipelineTest {
     void commandsThatAreSentTogetherAreAnsweredTogetherOrNotAtAll(int gapUs) {
         for (int stallUs = 0; stallUs < 40_000; stallUs += 370) {
             var server = new RefusingServer();
-            long firstGapUs = gapUs + stallUs;
+            int firstGapUs = gapUs + stallUs;
 
             sendUntilClosed(server, sent -> sent % 2 == 1 ? 40 : sent == 2 ? firstGapUs : gapUs);
 
