@@ -39,6 +39,10 @@ final class UnderLoad {
     /** The measurement also warms the nodes up, so it runs even if the rate is given. */
     private static int perSecond(RetryingClient client) {
         int share = Capacity.share(client, MAX_PER_SECOND);
-        return PER_SECOND == null ? share : PER_SECOND;
+        if (PER_SECOND == null) {
+            return share;
+        }
+        System.out.println("kvorum.e2e.rate replaces that by " + PER_SECOND);
+        return PER_SECOND;
     }
 }
