@@ -18,6 +18,7 @@ import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.node.link.Frames;
 import dev.kvorum.core.node.link.Handshake;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.keys.Credential;
@@ -152,6 +153,9 @@ class PeerKeysIT {
     @Test
     void onlyTheHolderOfTheKeyIsHeardEvenAfterABadFile() throws Exception {
         foundWith(1);
+        // Each change of the authority's state closes a stranger's stream, perhaps before its greeting is answered.
+        nodes.awaitRegistered();
+        nodes.awaitFeature(Feature.SLOW_NODES);
         try (LoggedLines log = new LoggedLines()) {
             Files.delete(keys.getFirst().path().resolve("policy.yaml"));
             LoopbackNodes.awaitTrue(
