@@ -39,6 +39,9 @@ public final class RespDoor {
 
     private static final int BUSY_GRACE_MS = 2_000;
 
+    /** How long an overdue connection may take for the commands that have begun, and for a pipeline that fails. */
+    private static final int OVERDUE_MS = 5_000;
+
     private static final int REDIRECT_LOOK_MS = 250;
 
     /** A stopping node does not wait for a client whose socket has taken nothing for so long. */
@@ -145,7 +148,8 @@ public final class RespDoor {
             vertx.setTimer(ThreadLocalRandom.current().nextLong(1, SPREAD_MS), due -> {
                 if (connection.machine().isOpen()) {
                     connection.leave();
-                    loop.after(BUSY_GRACE_MS, () -> connection.tell(Connection::endWhenAnswered));
+                    loop.after(BUSY_GRACE_MS, () -> connection.tell(Connection::onCloseOverdue));
+                    loop.after(BUSY_GRACE_MS + OVERDUE_MS, () -> connection.tell(Connection::interrupt));
                 }
             });
         }
@@ -154,7 +158,8 @@ public final class RespDoor {
     private void closeAllButReaders() {
         for (RespConnection connection : List.copyOf(acceptor.connections())) {
             if (connection.machine().isSendingReplies(MAX_PAUSE_MS)) {
-                connection.tell(Connection::stop);
+                connection.tell(Connection::onCloseOverdue);
+                loop.after(OVERDUE_MS, () -> connection.tell(Connection::stop));
             } else {
                 connection.abort();
             }

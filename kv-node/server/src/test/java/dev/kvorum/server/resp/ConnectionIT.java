@@ -16,9 +16,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rules C1 to C3 of a connection, through a real socket and parser in front of a fake store. */
+/** Rules C1 to C3 and C6 of a connection, through a real socket and parser in front of a fake store. */
 class ConnectionIT {
     private static final Failed FULL = Failed.notApplied(ErrorCode.BUCKET_FULL, "full");
     private static final String BEHIND = "an earlier write of its pipeline has failed\r\n";
@@ -174,14 +175,75 @@ class ConnectionIT {
         fixture.run(fixture.requests::hold);
         client.send("INCR n\r\n");
         fixture.waitUntilHeld(1);
-        fixture.run(door::closeConnections);
-        // The loop runs its timers in order, so these two follow those of the door.
-        fixture.on(() -> fixture.vertx.timer(1_001).compose(_ -> fixture.vertx.timer(2_001)));
+        closeAsSlowNode();
 
         client.send("INCR n\r\n");
         fixture.run(fixture.requests::release);
 
         assertThat(client.readAll()).isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void aSlowNodeAlsoAnswersTheWritesBehindOneThatItRefuses() {
+        refuseJobs();
+        fixture.run(fixture.requests::hold);
+        client.send("HSET job f v\r\n");
+        fixture.waitUntilHeld(1);
+        closeAsSlowNode();
+
+        client.send("RPUSH q 1\r\n");
+        fixture.run(fixture.requests::release);
+
+        assertThat(client.readAll()).startsWith("-OOM").endsWith(BEHIND);
+    }
+
+    @Test
+    void aStoppingNodeRefusesNoWriteBeforeThoseThatItLeavesUnanswered() {
+        fixture.run(fixture.requests::hold);
+        client.send("KV.ONCE id INCR n\r\nHSET job f v\r\n");
+        fixture.waitUntilHeld(1);
+        fixture.run(() -> door.close(1, 60_000));
+        fixture.on(() -> fixture.vertx.timer(2));
+
+        client.send("RPUSH q 1\r\n");
+        fixture.run(fixture.requests::release);
+
+        assertThat(client.readAll()).isEqualTo(":1\r\n:1\r\n");
+    }
+
+    @Test
+    void commandsThatFindNoMemoryToWaitInAreAllLeftUnanswered() {
+        ask(client, "INCR n");
+        settings.budget().clients().add(settings.budget().clients().mostBytes());
+
+        client.send("PING\r\nHSET job f " + JOB.repeat(5));
+
+        assertThat(client.readAll()).isEqualTo("+PONG\r\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ioredis, Unanswered commands", "ioredis(bullmq_v5), Unanswered commands", "Lettuce, -OOM"})
+    void onlyIoredisIsMadeToFailTheRestOfAnEndlessPipeline(String library, String lastLine) {
+        ask(client, "CLIENT SETINFO LIB-NAME " + library);
+        refuseJobs();
+        // Sent by the door's own loop, so that a stall of this process is no pause of the client.
+        long timer = fixture.on(
+                () -> Future.succeededFuture(fixture.vertx.setPeriodic(5, _ -> client.send("HSET job f v\r\n"))));
+
+        String replies = client.readAll();
+        fixture.run(() -> fixture.vertx.cancelTimer(timer));
+
+        assertThat(replies.lines().toList().getLast()).startsWith(lastLine);
+    }
+
+    @Test
+    void ioredisGetsOnlyItsRepliesIfItQuitsBehindARefusedWrite() {
+        ask(client, "CLIENT SETINFO LIB-NAME ioredis");
+        refuseJobs();
+
+        assertThat(client.send("HSET job f v\r\nQUIT\r\n").readAll())
+                .startsWith("-OOM")
+                .endsWith("+OK\r\n");
     }
 
     @Test
@@ -211,6 +273,12 @@ class ConnectionIT {
         fixture.waitUntilHeld(running);
         assertThat(fixture.on(() -> Future.succeededFuture(fixture.requests.held())))
                 .isEqualTo(running);
+    }
+
+    private void closeAsSlowNode() {
+        fixture.run(door::closeConnections);
+        // The loop runs its timers in order, so these two follow those of the door.
+        fixture.on(() -> fixture.vertx.timer(1_001).compose(_ -> fixture.vertx.timer(2_001)));
     }
 
     private void refuseJobs() {

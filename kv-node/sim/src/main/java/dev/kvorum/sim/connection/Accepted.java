@@ -49,6 +49,9 @@ final class Accepted implements Shell, Input {
     /** The jobs that the store has handed to this connection. */
     final BitSet taken = new BitSet();
 
+    /** Whether the client has read too slowly while memory was short. */
+    boolean hasExpelled;
+
     private final Target target;
     private final int number;
     private final Dice dice;
@@ -229,7 +232,9 @@ final class Accepted implements Shell, Input {
     public void onFinished(Operation operation, ClientReply reply, long startNs, long endNs) {}
 
     @Override
-    public void onStalled(long stalledMs) {}
+    public void onStalled(long stalledMs) {
+        hasExpelled = true;
+    }
 
     @Override
     public void onBug(Throwable bug) {

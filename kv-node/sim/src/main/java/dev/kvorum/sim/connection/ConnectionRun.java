@@ -84,6 +84,10 @@ public final class ConnectionRun {
             world.schedule().after(delayUs, () -> kill(client));
         } else if (dice.chance(100)) {
             world.schedule().after(delayUs, () -> client.server.tell(Connection::onNodeStopping));
+        } else if (dice.chance(200)) {
+            world.schedule().after(delayUs, () -> client.server.tell(Connection::onCloseOverdue));
+        } else if (dice.chance(100)) {
+            world.schedule().after(delayUs, client::forceToEnd);
         }
     }
 

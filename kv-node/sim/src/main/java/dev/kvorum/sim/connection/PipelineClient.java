@@ -28,6 +28,9 @@ final class PipelineClient {
     private int answered;
     private int succeeded;
     private @Nullable Failed failedWrite;
+    private boolean isInOnePacket;
+    private boolean isForcedToEnd;
+    private boolean isHalfClosed;
     private boolean hasGone;
     private boolean isOver;
 
@@ -58,6 +61,12 @@ final class PipelineClient {
         server.tell(Connection::abort);
     }
 
+    /** The node cannot wait for the end of the pipeline. */
+    void forceToEnd() {
+        isForcedToEnd = true;
+        server.tell(dice.chance(500) ? Connection::interrupt : Connection::stop);
+    }
+
     void sendPipeline() {
         List<Command> commands = new ArrayList<>();
         int popsPerMille = dice.of(0, 0, 300, 1_000);
@@ -67,7 +76,9 @@ final class PipelineClient {
         }
         failedWrite = null;
         pipelinesLeft--;
-        send(commands, dice.of(1, 5, 100, 100));
+        int packet = dice.of(1, 5, 100, 100);
+        isInOnePacket = commands.size() <= packet;
+        send(commands, packet);
     }
 
     private List<List<Words>> give() {
@@ -103,6 +114,7 @@ final class PipelineClient {
             return;
         }
         if (pipelinesLeft <= 0 && dice.chance(300)) {
+            isHalfClosed = true;
             server.receive(List.of());
         }
         world.schedule().after(dice.of(100, 100, 100, 300_000, 1_800_000), this::read);
@@ -116,12 +128,23 @@ final class PipelineClient {
         if (server.output.hasEnded() || (answered == sent && pipelinesLeft <= 0)) {
             isOver = true;
             hasGone |= !server.port.isUp();
+            checkUnanswered();
             server.receive(List.of());
         } else if (answered == sent) {
             world.schedule().after(dice.of(50, 200_000), this::sendPipeline);
         } else {
             world.schedule().after(reply == null ? 10_000 : reply.sizeBytes(), this::read);
         }
+    }
+
+    /** A library would send the unanswered commands again, and they would run although an earlier write has failed. */
+    private void checkUnanswered() {
+        if (failedWrite == null || answered == sent || hasGone || isHalfClosed || server.output.isAborted()) {
+            return;
+        }
+        boolean couldWait = isInOnePacket && !isForcedToEnd && !server.hasExpelled;
+        Violation.unless(!couldWait, "C6: %s gets only some errors of its pipeline", counter);
+        Violation.unless(server.output.failsUnanswered(), "C6: %s repeats only the end of its pipeline", counter);
     }
 
     private void onReply(Command command, ClientReply reply) {

@@ -21,6 +21,8 @@ final class ReplyStream implements Output {
     private boolean isAwaited;
     private boolean isShutDown;
     private boolean closes;
+    private boolean failsUnanswered;
+    private boolean isAborted;
 
     ReplyStream(Port port, Runnable onReady, Runnable onClosed) {
         this.port = port;
@@ -34,6 +36,14 @@ final class ReplyStream implements Output {
         unsent.add(reply);
         unsentBytes += reply.sizeBytes();
         unflushed++;
+    }
+
+    boolean isAborted() {
+        return isAborted;
+    }
+
+    boolean failsUnanswered() {
+        return failsUnanswered;
     }
 
     /** The client's read. */
@@ -107,6 +117,11 @@ final class ReplyStream implements Output {
     }
 
     @Override
+    public void failUnanswered() {
+        failsUnanswered = true;
+    }
+
+    @Override
     public void shutdown() {
         isShutDown = true;
     }
@@ -120,6 +135,7 @@ final class ReplyStream implements Output {
 
     @Override
     public void abort() {
+        isAborted = true;
         unsent.clear();
         unsentBytes = 0;
         unflushed = 0;

@@ -78,6 +78,11 @@ final class BrokenPipeline {
         return isOn;
     }
 
+    /** Whether the pipeline is broken, and its end is found by a pause. */
+    boolean lastsUntilPause() {
+        return isOn && shell.pipelinePauseMs() > 0;
+    }
+
     /** Returns whether the failure breaks the pipeline. */
     boolean onFailed(Failed failed) {
         if (!isTemporary(failed.code()) || failed.detail().equals(DETAIL)) {
@@ -119,7 +124,7 @@ final class BrokenPipeline {
     }
 
     private boolean hasWaited(int pauses) {
-        return isOn && shell.pipelinePauseMs() > 0 && waitedNs > NS_PER_MS * pauses * shell.pipelinePauseMs();
+        return lastsUntilPause() && waitedNs > NS_PER_MS * pauses * shell.pipelinePauseMs();
     }
 
     private long longGapNs() {

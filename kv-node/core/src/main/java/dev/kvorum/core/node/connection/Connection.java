@@ -54,6 +54,8 @@ public final class Connection {
     private boolean isHeld;
     private boolean isHalfClosed;
     private boolean isLeaving;
+    private boolean isOverdue;
+    private boolean isInterrupted;
     private boolean isBrokenOff;
     private boolean mayStillSend;
 
@@ -161,7 +163,7 @@ public final class Connection {
         } else {
             broken.onBytes(lastReadMs, output.unsentBytes());
             if (broken.isEndlessAndDense()) {
-                endWhenAnswered();
+                interrupt();
                 return;
             }
         }
@@ -233,6 +235,16 @@ public final class Connection {
         flush();
     }
 
+    /**
+     * The client has not paused since {@link #onNodeStopping}. Its further commands stay unanswered, unless a write
+     * that has begun fails: then they get their errors too (C6).
+     */
+    public void onCloseOverdue() {
+        isOverdue = true;
+        mayStillSend = true;
+        onNodeStopping();
+    }
+
     /** The socket has closed. What has not reached the store by now never will (C3). */
     public void onClosed() {
         state = State.CLOSED;
@@ -302,12 +314,18 @@ public final class Connection {
         }
     }
 
-    /** Like {@link #endWhenAnswered}, but requests that have not reached the store are refused. */
+    /** Like {@link #endWhenAnswered}, if the client may send the rest of its pipeline again elsewhere (C6). */
+    public void interrupt() {
+        isInterrupted |= isOpen();
+        endWhenAnswered();
+    }
+
+    /** Like {@link #interrupt}, but requests that have not reached the store are refused. */
     public void stop() {
         pipeline.inFlight().stop();
         runsAlone &= next == null;
         next = null;
-        endWhenAnswered();
+        interrupt();
         unblock(Answer.NIL_ARRAY);
         flushLater();
     }
@@ -483,11 +501,15 @@ public final class Connection {
 
     private boolean mustHold() {
         // Pausing a socket costs two system calls, so under load pause only a client that has more input waiting.
-        return (!input.isEmpty() && (runsAlone || pipeline.isHeldBack()))
+        return (!input.isEmpty() && (runsAlone || pipeline.isHeldBack() || awaitsLastReplies()))
                 || input.isDelayed()
                 || pipeline.isFull()
                 || replies.size() >= shell.limits().respPipelineDepth()
                 || !memory.hasRoom();
+    }
+
+    private boolean awaitsLastReplies() {
+        return isOverdue && !broken.lastsUntilPause();
     }
 
     private void holdIntake() {
@@ -498,7 +520,9 @@ public final class Connection {
         output.flush();
         writesDelivered = owesNothing() ? pipeline.writesBegun() : writesDelivered;
         if (awaitsPause() && broken.isEndlessAndSilent() && !runsAlone && replies.isEmptyButForOneDone()) {
-            endWhenAnswered();
+            interrupt();
+        } else if (awaitsLastReplies() && !runsAlone && replies.isEmpty()) {
+            interrupt();
         } else if (awaitsPause()) {
             intake.flow();
             broken.watchForPause();
@@ -517,10 +541,14 @@ public final class Connection {
 
     /** Bytes that reach a closed socket reset the connection, which destroys the replies that are still on the way. */
     private void finish() {
+        boolean maySplitPipeline = isInterrupted && !isBrokenOff && broken.lastsUntilPause();
         boolean mayBeReset = mayStillSend || input.hasCommands() || (isLeaving && output.mayBeInTransit());
-        if (mayBeReset && pipeline.writesBegun() > 0 && !isHalfClosed) {
+        if ((maySplitPipeline || (mayBeReset && pipeline.writesBegun() > 0)) && !isHalfClosed) {
             state = State.LINGERING;
             lingersSinceMs = shell.nowMs();
+            if (maySplitPipeline) {
+                output.failUnanswered();
+            }
             output.shutdown();
         } else {
             becomeClosing();

@@ -25,6 +25,9 @@ public interface Output {
     /** Whether the socket has lately taken so much that the client may not have received it yet. */
     boolean mayBeInTransit();
 
+    /** Behind the last reply, makes the client's library fail its unanswered commands, if there is a way to. */
+    void failUnanswered();
+
     /** Ends the sending side behind the flushed replies. */
     void shutdown();
 

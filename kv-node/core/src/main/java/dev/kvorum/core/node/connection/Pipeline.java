@@ -11,6 +11,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import java.util.Collection;
@@ -116,6 +117,11 @@ public final class Pipeline {
     /** Whether no further request reaches the store. */
     public boolean isStopped() {
         return inFlight.isStopped();
+    }
+
+    /** Whether, in this bucket, the writes behind a refused one fail until the client pauses (C2). */
+    public boolean failsAsAWhole(BucketSettings bucket) {
+        return BrokenPipeline.concerns(bucket) && shell.pipelinePauseMs() > 0;
     }
 
     /** Asks the gate whether the present command may run. If not, its reply must be {@link Gate#REFUSAL}. */
@@ -465,7 +471,7 @@ public final class Pipeline {
                 if (isWrite) {
                     noteWrite(reply);
                 }
-                sink.accept(reply);
+                sink.accept(isWrite || !broken.isOn() ? reply : withKnownOutcome(reply));
                 // The reply is written first, so that the next request sees whether it has filled the output.
                 listener.onProgress();
             } catch (Throwable bug) {
@@ -476,6 +482,13 @@ public final class Pipeline {
                             ? Former.TIMED_OUT
                             : Former.ANSWERED);
             shell.onFinished(request.operation(), reply, startNs, nowNs);
+        }
+
+        /** At an unknown outcome the shell would close, and leave the writes behind this read unanswered (C6). */
+        private static ClientReply withKnownOutcome(ClientReply read) {
+            return read instanceof Failed failed && failed.outcome() == Outcome.UNKNOWN
+                    ? Failed.notApplied(failed.code(), failed.detail())
+                    : read;
         }
 
         private void noteWrite(ClientReply reply) {

@@ -3,6 +3,7 @@ package dev.kvorum.core.node.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.IntToLongFunction;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -34,6 +35,21 @@ class EndlessPipelineTest {
         }
     }
 
+    @Test
+    void aSlowNodeAnswersTheRestOfAPipelineWhoseFirstErrorHasLeft() {
+        var server = new RefusingServer();
+        server.receiveWrite();
+        server.receiveWrite();
+        server.connection().onCloseOverdue();
+        server.passTime(10_000);
+
+        server.receiveWrite();
+        server.passTime(LIMIT_US);
+
+        assertThat(server.replies()).isEqualTo(3);
+        assertThat(server.hasEnded()).isTrue();
+    }
+
     /** Returns the number of commands sent. */
     private static int sendUntilClosed(RefusingServer server, IntToLongFunction gapUsAfter) {
         int sent = 0;
@@ -43,6 +59,7 @@ class EndlessPipelineTest {
             server.passTime(gapUsAfter.applyAsLong(++sent));
         }
         assertThat(server.submitted()).as("the writes that reached the store").isOne();
+        assertThat(server.hasFailedUnanswered()).isTrue();
         return sent;
     }
 }

@@ -41,6 +41,7 @@ final class RefusingServer implements Shell {
     private int submitted;
     private int replies;
     private boolean hasEnded;
+    private boolean hasFailedUnanswered;
 
     void receiveWrite() {
         connection.onBytes(() -> unparsed++);
@@ -62,6 +63,14 @@ final class RefusingServer implements Shell {
 
     int replies() {
         return replies;
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    boolean hasFailedUnanswered() {
+        return hasFailedUnanswered;
     }
 
     boolean hasEnded() {
@@ -230,6 +239,11 @@ final class RefusingServer implements Shell {
         @Override
         public boolean mayBeInTransit() {
             return false;
+        }
+
+        @Override
+        public void failUnanswered() {
+            hasFailedUnanswered = true;
         }
 
         @Override

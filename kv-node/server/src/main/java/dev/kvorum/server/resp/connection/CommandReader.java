@@ -5,7 +5,9 @@ import dev.kvorum.core.node.connection.Input;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
+import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.access.Visitors;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.InputBuffer;
@@ -124,7 +126,7 @@ final class CommandReader implements Input {
     @Override
     public void keepRest() {
         if (!input.keepRest()) {
-            connection.refuseAndEnd(ErrorLines.NO_ROOM);
+            onInputLost();
         } else if (!admission.mayKeep(input.keptBytes())) {
             connection.endWhenAnswered();
         }
@@ -189,14 +191,29 @@ final class CommandReader implements Input {
         try {
             machine.onBytes(() -> {
                 if (!input.append(received)) {
-                    // Bytes of the client are lost, so nobody can tell where its next command begins.
-                    connection.refuseAndEnd(ErrorLines.NO_ROOM);
+                    onInputLost();
                 }
             });
         } catch (Throwable bug) {
             connection.fail(bug);
         } finally {
             received.release();
+        }
+    }
+
+    /**
+     * There was no memory for some bytes, so nobody can tell where the next command begins. A library would take an
+     * error for the reply to the first lost command, and send only the others again (C6).
+     */
+    private void onInputLost() {
+        CurrentRing ring = connection.choices().founded();
+        CurrentRing.Bucket bucket = ring == null ? null : connection.choices().bucket(ring);
+        if (bucket != null && machine.pipeline().failsAsAWhole(bucket.settings())) {
+            loop.meter().refused(ErrorLines.NO_ROOM);
+            machine.interrupt();
+            machine.unblock(Answer.NIL_ARRAY);
+        } else {
+            connection.refuseAndEnd(ErrorLines.NO_ROOM);
         }
     }
 

@@ -30,6 +30,9 @@ final class RespOutput implements Output {
     /** How long a slow reader may leave large replies in the kernel's buffer. */
     private static final int TRANSIT_MS = 5_000;
 
+    /** No reply begins with a letter, so this is a protocol error (decision 0019). */
+    private static final String NOT_RUN = "Unanswered commands were not run, because an earlier write has failed.\r\n";
+
     private final NetSocketInternal socket;
     private final Channel channel;
     private final RespClient client;
@@ -253,6 +256,14 @@ final class RespOutput implements Output {
     @Override
     public boolean mayBeInTransit() {
         return offeredBytes > 0 || loop.nowMs() < inTransitUntilMs;
+    }
+
+    /** At a protocol error, ioredis fails all commands that it has sent. Other libraries may fail only the first. */
+    @Override
+    public void failUnanswered() {
+        if (client.library().startsWith("ioredis")) {
+            send(ByteBufUtil.writeAscii(channel.alloc(), NOT_RUN));
+        }
     }
 
     @Override

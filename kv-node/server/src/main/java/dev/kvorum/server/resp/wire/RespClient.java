@@ -168,6 +168,11 @@ public final class RespClient {
         flags = letters;
     }
 
+    /** The name from {@code CLIENT SETINFO}, or an empty string. */
+    public String library() {
+        return library;
+    }
+
     /** The library's part of the line in {@code CLIENT LIST}. */
     public String describeLibrary() {
         return " lib-name=" + library + " lib-ver=" + libraryVersion;
