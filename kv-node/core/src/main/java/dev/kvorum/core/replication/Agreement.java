@@ -45,7 +45,8 @@ public final class Agreement {
     public boolean tryWrite(NodeId from, HashedWrite hashed) {
         WriteReplica write = hashed.write();
         int shard = here.shardOf(write.key());
-        boolean agrees = here.hashes.has(write.key().slot(), hashed.slotHash())
+        boolean agrees = !objects.isBackedUp()
+                && here.hashes.has(write.key().slot(), hashed.slotHash())
                 && !objects.isModifying(write.key())
                 && isCurrent(shard, write.epoch(), write.remainingMs())
                 && mayTake(shard, write.key(), write.object());

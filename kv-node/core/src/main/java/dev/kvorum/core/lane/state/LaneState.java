@@ -278,6 +278,10 @@ public final class LaneState implements ShardOutlook, Host {
         return lastId;
     }
 
+    long lastId() {
+        return lastId;
+    }
+
     // ---- ring, view, standing
 
     public boolean hasRing() {

@@ -123,6 +123,15 @@ public final class LocalObjects {
         }
     }
 
+    /**
+     * So many writes, and as many reads, may wait for a disk that is behind. Nothing else bounds small ones, because
+     * they stay here when their requests have timed out, or have been answered by the other replicas.
+     */
+    public static final int MAX_WAITING = 4_096;
+
+    /** A disk is behind if it has not finished its work within one or two such intervals. */
+    private static final int PROGRESS_INTERVAL_MS = 1_000;
+
     private final LaneState here;
     private final Listener listener;
     private final LongMap<Submitted> submitted = new LongMap<>();
@@ -131,7 +140,14 @@ public final class LocalObjects {
     private final ArrayDeque<Turn> ready = new ArrayDeque<>();
     private final LongMap<Modification> loadingTurns = new LongMap<>();
     private final LongMap<Look> loadingLooks = new LongMap<>();
+    private final ArrayDeque<Look> refusedLooks = new ArrayDeque<>();
     private long newestUnsynced;
+    private int openTurns;
+    private int openAfters;
+    private int parkedLooks;
+    private long nextCheckMs = Long.MIN_VALUE;
+    private long lastIdAtCheck;
+    private boolean isDiskBehind;
 
     public LocalObjects(LaneState here, Listener listener) {
         this.here = here;
@@ -140,6 +156,15 @@ public final class LocalObjects {
 
     public int pendingStores() {
         return submitted.size();
+    }
+
+    /** Whether further writes of clients and peers must be refused, because too many wait for a slow disk. */
+    public boolean isBackedUp() {
+        return isTooMany(openTurns + openAfters);
+    }
+
+    private boolean isTooMany(int waiting) {
+        return isDiskBehind && waiting >= MAX_WAITING;
     }
 
     /** Whether an object of this key is on its way to the disk. */
@@ -164,10 +189,18 @@ public final class LocalObjects {
 
     public void onTick() {
         here.hashes.readMissing(pending.keySet());
+        if (here.nowMs() >= nextCheckMs) {
+            nextCheckMs = here.nowMs() + PROGRESS_INTERVAL_MS;
+            isDiskBehind = submitted.anyUpTo(lastIdAtCheck, _ -> true)
+                    || loadingTurns.anyUpTo(lastIdAtCheck, _ -> true)
+                    || loadingLooks.anyUpTo(lastIdAtCheck, _ -> true);
+            lastIdAtCheck = here.lastId();
+        }
     }
 
     /** Puts the modification into the queue of its key. If the queue is idle, the next {@link #runReady} starts it. */
     public void modify(Modification modification) {
+        openTurns++;
         ArrayDeque<Turn> queue = turns.get(modification.key());
         if (queue == null) {
             turns.put(modification.key(), new ArrayDeque<>(0));
@@ -191,6 +224,7 @@ public final class LocalObjects {
      */
     public void takeNextWrite(Key key) {
         Objects.requireNonNull(turns.get(key)).remove();
+        openTurns--;
     }
 
     /**
@@ -225,6 +259,7 @@ public final class LocalObjects {
 
     /** Ends the modification in progress on this key, so that the next one in its queue can start. */
     public void finish(Key key) {
+        openTurns--;
         ArrayDeque<Turn> queue = Objects.requireNonNull(turns.get(key));
         Turn next = queue.poll();
         if (next == null) {
@@ -239,6 +274,9 @@ public final class LocalObjects {
      * Uses a loop instead of recursion, so that a long queue cannot overflow the stack.
      */
     public void runReady() {
+        for (Look refused = refusedLooks.poll(); refused != null; refused = refusedLooks.poll()) {
+            listener.onLookFailed(refused);
+        }
         for (Turn next = ready.poll(); next != null; next = ready.poll()) {
             switch (next) {
                 case Modification modification -> begin(modification);
@@ -275,6 +313,7 @@ public final class LocalObjects {
         turns.forEach((key, queue) -> {
             if (round.concerns(here.shardOf(key))) {
                 queue.add(new Reach(key, round.milestone()));
+                openTurns++;
             }
         });
     }
@@ -289,7 +328,9 @@ public final class LocalObjects {
 
     public void look(Look look) {
         Submitted newest = newest(look.key());
-        if (newest == null) {
+        if (isTooMany(newest == null ? loadingLooks.size() : parkedLooks)) {
+            refusedLooks.add(look);
+        } else if (newest == null) {
             long loadId = here.nextId();
             loadingLooks.put(loadId, look);
             here.emit(new ReplicationEffect.Load(loadId, look.key()));
@@ -298,6 +339,7 @@ public final class LocalObjects {
                 newest.looks = new ArrayList<>(2);
             }
             newest.looks.add(look);
+            parkedLooks++;
         }
     }
 
@@ -317,6 +359,7 @@ public final class LocalObjects {
     private void store(Store store, @Nullable KvObject former, AfterStore after) {
         Submitted entry = new Submitted(store.key(), store.object());
         entry.afters.add(after);
+        openAfters++;
         submitted.put(store.storeId(), entry);
         entry.former = pending.put(store.key(), entry);
         if (store.durability() == Durability.OS) {
@@ -357,11 +400,12 @@ public final class LocalObjects {
             listener.onDurable(after);
         } else {
             newest.afters.add(after);
+            openAfters++;
         }
     }
 
     public void onStored(long storeId) {
-        Submitted entry = submitted.remove(storeId);
+        Submitted entry = takeSubmitted(storeId);
         if (entry == null) {
             return;
         }
@@ -377,7 +421,7 @@ public final class LocalObjects {
     }
 
     public void onStoreFailed(long storeId) {
-        Submitted entry = submitted.remove(storeId);
+        Submitted entry = takeSubmitted(storeId);
         if (entry == null) {
             return;
         }
@@ -394,6 +438,15 @@ public final class LocalObjects {
         if (entry.looks != null) {
             entry.looks.forEach(this::look);
         }
+    }
+
+    private @Nullable Submitted takeSubmitted(long storeId) {
+        Submitted entry = submitted.remove(storeId);
+        if (entry != null) {
+            openAfters -= entry.afters.size();
+            parkedLooks -= entry.looks == null ? 0 : entry.looks.size();
+        }
+        return entry;
     }
 
     /**

@@ -110,7 +110,7 @@ public final class Replica {
             refuse(from, write.id(), Reason.STORAGE_FULL);
             return false;
         }
-        if (here.speed() == Speed.STALLED) {
+        if (here.speed() == Speed.STALLED || objects.isBackedUp()) {
             refuse(from, write.id(), Reason.OVERLOADED);
             return false;
         }
