@@ -9,7 +9,10 @@ import dev.kvorum.server.address.Addresses;
 import dev.kvorum.server.address.CheckResult;
 import dev.kvorum.server.thread.Clock;
 import java.net.InetAddress;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 final class AddressSearch {
 
     private static final int ASK_PAUSE_MS = 1_000;
+
+    /** Asking all would cost each of a hundred nodes thousands of messages a second while a zone is down. */
+    private static final int MAX_ASKED = 3;
 
     private final Addresses addresses;
     private final ControlLinks.Listener cluster;
@@ -43,7 +49,11 @@ final class AddressSearch {
         if (mayExchange && Clock.nowMs() >= nextAskMs) {
             nextAskMs = Clock.nowMs() + ASK_PAUSE_MS;
             for (Seed lost : addresses.lost()) {
-                links.forEach(link -> link.send(new ControlMessage.AddressRequest(lost.id())));
+                List<ControlLink> asked = new ArrayList<>(links);
+                Collections.shuffle(asked);
+                asked.stream()
+                        .limit(MAX_ASKED)
+                        .forEach(link -> link.send(new ControlMessage.AddressRequest(lost.id())));
             }
         }
     }
