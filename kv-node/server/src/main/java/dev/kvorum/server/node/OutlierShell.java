@@ -93,13 +93,13 @@ final class OutlierShell {
             return;
         }
         long lagMs = 0;
-        long sentBytes = 0;
+        long trafficBytes = node.streams().bytes();
         for (Loop loop : node.loops()) {
             lagMs = Math.max(lagMs, loop.takeLagMs());
-            sentBytes += loop.sentBytes();
+            trafficBytes += loop.sentBytes();
         }
         long diskMs = node.isFull() ? 0 : node.store().latencyMs();
-        step(new OutlierInput.Tick(mode(), lagMs, diskMs, SYSTEM.getProcessCpuTime() / 1_000_000, sentBytes));
+        step(new OutlierInput.Tick(mode(), lagMs, diskMs, SYSTEM.getProcessCpuTime() / 1_000_000, trafficBytes));
         // A periodic timer would make up for the ticks that it has missed.
         node.controlContext().owner().setTimer(OutlierDetector.TICK_MS, _ -> tick());
     }

@@ -107,6 +107,11 @@ public final class Streams {
         pulls.resize(moving + AHEAD);
     }
 
+    /** What all streams have received and sent so far. */
+    public long bytes() {
+        return traffic.bytes();
+    }
+
     public List<Reading> readings() {
         return traffic.readings();
     }

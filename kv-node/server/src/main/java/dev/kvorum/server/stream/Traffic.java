@@ -56,6 +56,10 @@ final class Traffic {
         return limits.background().spendOwnTime(limits.lacksReplica().test(slots) ? Kind.REBUILD : Kind.MOVE);
     }
 
+    long bytes() {
+        return in.bytes.get() + out.bytes.get();
+    }
+
     void onFailed(Cause cause) {
         failures.merge(cause, 1L, Long::sum);
     }

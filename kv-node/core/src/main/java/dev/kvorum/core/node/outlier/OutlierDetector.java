@@ -41,7 +41,7 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
     private static final List<Integer> DISMISS_AFTER_MS = List.of(5_000, 5_000, 10_000, 20_000);
 
     /** Writes that need no sync still wait behind a test's, which matters when a quorum needs this node. */
-    private static final int NEEDED_DISK_TEST_EVERY_MS = 30_000;
+    private static final int RARE_DISK_TEST_EVERY_MS = 30_000;
 
     /** Loops that are this late will not keep up without the homes either. */
     private static final int HOPELESS_LAG_MS = 1_000;
@@ -167,7 +167,7 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
         worse.add(found != null, intervals);
         outlier.add(isOutlier, intervals);
         severe.add(isSevere && (stage != Stage.NONE || own.lagMs() >= HOPELESS_LAG_MS), intervals);
-        needed.add(stage != Stage.NONE && heard > 0 && !peers.areMajority(Peer::isWell), intervals);
+        needed.add(stage != Stage.NONE && heard > 0 && peers.needThisNode(), intervals);
         worseAtMs = worse.isRepeated() ? nowMs : worseAtMs;
         severeAtMs = severe.isStrong() ? nowMs : severeAtMs;
         return found;
@@ -191,7 +191,7 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
         if (nowMs - severeAtMs >= readyAfterMs) {
             return Stage.SLOW;
         }
-        return !needed.isRecent() && peers.areMajority(Peer::isWell) ? Stage.UNREADY : Stage.NEEDED;
+        return !needed.isRecent() && !peers.needThisNode() ? Stage.UNREADY : Stage.NEEDED;
     }
 
     private void become(long nowMs, Stage next, @Nullable Symptom found) {
@@ -237,8 +237,12 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
     private void act(long nowMs, @Nullable Symptom found, Consumer<? super OutlierEffect> out) {
         // A stalled node refuses the writes that would show that its disk works again.
         boolean awaitsDisk = cause == Symptom.DISK || toldSpeed == Speed.STALLED;
-        boolean isDue = (awaitsDisk || (mode != Mode.OFF && found == Symptom.DISK))
-                && (nowMs - testedDiskMs >= NEEDED_DISK_TEST_EVERY_MS || peers.areMajority(Peer::isWell));
+        boolean isSuspected = awaitsDisk || (mode != Mode.OFF && found == Symptom.DISK);
+        // Without further syncs, a slow one would stay this node's figure, and no peer could ever be much worse.
+        boolean mayBeStale = mode != Mode.OFF && samples.present().diskMs() > Symptom.DISK.limit;
+        boolean isDue = nowMs - testedDiskMs >= RARE_DISK_TEST_EVERY_MS
+                ? isSuspected || mayBeStale
+                : isSuspected && !peers.needThisNode();
         if (isDiskCompared || isDue) {
             isDiskCompared = false;
             testedDiskMs = nowMs;

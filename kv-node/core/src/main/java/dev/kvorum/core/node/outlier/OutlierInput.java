@@ -24,9 +24,9 @@ public sealed interface OutlierInput {
      * @param diskMs how long the last sync took, or the age of a running write or read if that is more. Time in a
      *     queue does not count, because it grows with the load
      * @param cpuMs the CPU time of the process so far
-     * @param sentBytes what the node has sent to other nodes so far
+     * @param trafficBytes what the node has sent to other nodes so far, and has received of whole shards
      */
-    record Tick(Mode mode, long lagMs, long diskMs, long cpuMs, long sentBytes) implements OutlierInput {}
+    record Tick(Mode mode, long lagMs, long diskMs, long cpuMs, long trafficBytes) implements OutlierInput {}
 
     /** A packet has arrived. */
     record Received(Transport transport, OutlierPacket packet) implements OutlierInput {}

@@ -190,6 +190,11 @@ final class Peers {
         return !ownRows.isEmpty();
     }
 
+    /** Whether some shard of this node lacks a majority of healthy peers. */
+    boolean needThisNode() {
+        return !ownRows.isEmpty() && !areMajority(Peer::isWell);
+    }
+
     SortedMap<NodeId, Symptom> causes() {
         TreeMap<NodeId, Symptom> causes = new TreeMap<>();
         for (Peer peer : peers.values()) {

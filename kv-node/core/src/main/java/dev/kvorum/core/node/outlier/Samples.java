@@ -72,7 +72,7 @@ final class Samples {
                 recent(Symptom.LATENCY, raw, KEPT * 3 / 4),
                 millicores,
                 peak);
-        boolean isBusy = tick.sentBytes() - former.sentBytes() > BUSY_BYTES_PER_MS * passedMs;
+        boolean isBusy = tick.trafficBytes() - former.trafficBytes() > BUSY_BYTES_PER_MS * passedMs;
         // What delays the event loops, such as a garbage collection, also seems to delay the disk and the network.
         present = new Figures(
                 lagMs,

@@ -163,6 +163,18 @@ class OutlierDetectorTest {
         assertThat(effects).filteredOn(OutlierEffect.TestDisk.class::isInstance).hasSize(2);
     }
 
+    @Test
+    void aDiskThatWasAsSlowAsAllOthersIsTestedAgainNowAndThen() {
+        ofPeers = new Figures(1, 1_000, 0, 0, 200, 1_000);
+        diskMs = 1_000;
+        begin(Feature.KNOWN_LEVEL);
+
+        effects.clear();
+        pass(60_000);
+        assertThat(effects).filteredOn(OutlierEffect.TestDisk.class::isInstance).hasSize(2);
+        assertThat(stages).isEmpty();
+    }
+
     private void begin(int featureLevel) {
         BucketSettings bucket = BucketSettings.named(Bootstrap.DEFAULT_BUCKET);
         AuthorityState first = Rules.found(new Bootstrap(

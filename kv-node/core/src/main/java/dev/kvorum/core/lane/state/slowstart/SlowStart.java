@@ -122,6 +122,7 @@ public final class SlowStart {
     /** Begins another slow start, when the node returns after it has stepped back. */
     public void restart() {
         state = State.RUNNING;
+        hadWarmPeer = true;
         step = 1;
         stepProgress = 0;
     }
