@@ -28,6 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * Polls the admin API of each node on a virtual thread of its own and keeps the last answer. When an answer differs
  * from the previous one, a pass of the node's KVCluster is triggered.
  *
- * <p>Each pass names the pods to poll ({@link #watch}), and polling of the KVCluster's other pods ends. A deleted
- * KVCluster is not reconciled any more, so polling of its pods ends ten minutes after the last call.
+ * <p>Each pass names the pods to poll ({@link #watch}), and polling of the KVCluster's other pods ends. It also ends when
+ * the KVCluster is deleted, because its pods' addresses soon belong to others, and ten minutes after the last pass.
  */
 @Singleton
 public class NodePoller implements NodeWatch {
@@ -63,6 +64,7 @@ public class NodePoller implements NodeWatch {
     private final Map<Target, Asked> asked = new ConcurrentHashMap<>();
 
     private volatile Consumer<ClusterRef> wake = cluster -> {};
+    private volatile Predicate<ClusterRef> exists = cluster -> true;
 
     @Inject
     public NodePoller(NodeAdmin admin, OperatorSettings settings) {
@@ -81,6 +83,11 @@ public class NodePoller implements NodeWatch {
      */
     public void onNews(Consumer<ClusterRef> listener) {
         this.wake = listener;
+    }
+
+    /** Sets how to tell whether a KVCluster still exists. A deleted one gets no further pass. */
+    public void pollOnlyIf(Predicate<ClusterRef> clusterExists) {
+        this.exists = clusterExists;
     }
 
     @Override
@@ -126,7 +133,7 @@ public class NodePoller implements NodeWatch {
 
     private void askUntilForgotten(Target target, Asked node) {
         try {
-            while (node.watchedAt.isAfter(Instant.now().minus(FORGOTTEN_AFTER))) {
+            while (node.watchedAt.isAfter(Instant.now().minus(FORGOTTEN_AFTER)) && exists.test(target.cluster())) {
                 NodeAnswer answer = ask(target.door(), node);
                 if (!answer.equals(node.answer)) {
                     node.answer = answer;

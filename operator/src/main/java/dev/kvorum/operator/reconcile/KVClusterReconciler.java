@@ -85,6 +85,10 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
         Consumer<ClusterRef> wake =
                 cluster -> answers.propagateEvent(new ResourceID(cluster.name(), cluster.namespace()));
         poller.onNews(wake);
+        poller.pollOnlyIf(cluster -> context.getPrimaryCache()
+                .get(new ResourceID(cluster.name(), cluster.namespace()))
+                .filter(found -> ClusterRef.of(found).equals(cluster))
+                .isPresent());
         load.start(wake);
         others.attachTo(loop);
         leadership.onLead(() -> {

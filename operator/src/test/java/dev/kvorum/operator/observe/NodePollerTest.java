@@ -103,6 +103,15 @@ class NodePollerTest {
     }
 
     @Test
+    void theNodesOfADeletedClusterAreForgotten() {
+        await().until(() -> answer(HERE).heard().isPresent());
+
+        poller.pollOnlyIf(cluster -> false);
+
+        await().until(() -> answer(HERE) instanceof NodeAnswer.NotAsked);
+    }
+
+    @Test
     void progressOfACopyWakesTheClusterOnceInFiveSeconds() {
         node.state = State.RECOVERING;
         answer(HERE);
