@@ -28,6 +28,8 @@ spec:
     targets: {opsPerNode: 100}
     scaleUp: {stabilizationSeconds: 20}
     scaleDown: {stabilizationSeconds: 30}
+  # Each node paces its moves as if the two cores were its own.
+  rebalance: {maxConcurrentMovesPerNode: 1}
   # Small caches and a touched heap reach their full size early, so later growth is a leak.
   config: {objectCacheBytes: "16777216", blockCacheBytes: "16777216"}
   pod:

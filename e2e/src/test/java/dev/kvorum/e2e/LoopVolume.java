@@ -12,6 +12,9 @@ final class LoopVolume implements AutoCloseable {
 
     private static final long SIZE_BYTES = 2L << 30;
 
+    /** On one disk, each volume's syncs would wait for the writes of all others, which a cloud's volumes do not. */
+    private static final Path MEMORY = Path.of("/dev/shm");
+
     private final Path image;
     private final Path mount;
     private final Path filler;
@@ -19,7 +22,7 @@ final class LoopVolume implements AutoCloseable {
 
     /** @param volume the empty directory of a PersistentVolume, which becomes a link */
     LoopVolume(Path volume) throws IOException {
-        image = Files.createTempFile("kvorum-volume-", ".ext4");
+        image = Files.createTempFile(MEMORY, "kvorum-volume-", ".ext4");
         mount = Files.createTempDirectory("kvorum-volume-");
         filler = mount.resolve("filler");
         image.toFile().deleteOnExit();
