@@ -89,7 +89,7 @@ final class Writes {
             end(write, Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, tooFew(write)));
         } else if (needsRoom && quorums.lacksRoom(write)) {
             end(write, Failed.notApplied(ErrorCode.STORAGE_FULL, tooFull(write)));
-        } else if (objects.isBackedUp()) {
+        } else if (objects.isBackedUpForClients()) {
             end(write, Failed.notApplied(ErrorCode.OVERLOADED, "the disk of node " + here.self + " is far behind"));
         } else {
             here.explanations.of(write.origin).awaitOwn();

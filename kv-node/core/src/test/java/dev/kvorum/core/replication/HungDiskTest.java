@@ -43,6 +43,16 @@ class HungDiskTest {
         }
 
         assertThat(node.refusals()).hasSize(MANY - MAX_WAITING).containsOnly(Reason.OVERLOADED);
+    }
+
+    @Test
+    void aHomeWhoseReadsHangRefusesWritesToo() {
+        node.readsWait = true;
+        for (int i = 0; i < MAX_WAITING; i++) {
+            node.put("own", null);
+        }
+        node.run(3_000);
+
         assertThat(node.reply(node.put("own", null), ClientReply.Failed.class).code())
                 .isEqualTo(ErrorCode.OVERLOADED);
     }

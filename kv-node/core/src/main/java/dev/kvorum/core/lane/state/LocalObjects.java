@@ -147,6 +147,7 @@ public final class LocalObjects {
     private int parkedLooks;
     private long nextCheckMs = Long.MIN_VALUE;
     private long lastIdAtCheck;
+    private long lastOverdueId;
     private boolean isDiskBehind;
 
     public LocalObjects(LaneState here, Listener listener) {
@@ -158,9 +159,14 @@ public final class LocalObjects {
         return submitted.size();
     }
 
-    /** Whether further writes of clients and peers must be refused, because too many wait for a slow disk. */
+    /** Whether further writes of peers must be refused, because too many wait for a slow disk. */
     public boolean isBackedUp() {
         return isTooMany(openTurns + openAfters);
+    }
+
+    /** The same for this node's writes as a home. They can succeed without its sync, so they get more room. */
+    public boolean isBackedUpForClients() {
+        return isTooMany(openTurns + openAfters / 4);
     }
 
     private boolean isTooMany(int waiting) {
@@ -191,11 +197,14 @@ public final class LocalObjects {
         here.hashes.readMissing(pending.keySet());
         if (here.nowMs() >= nextCheckMs) {
             nextCheckMs = here.nowMs() + PROGRESS_INTERVAL_MS;
-            isDiskBehind = submitted.anyUpTo(lastIdAtCheck, _ -> true)
-                    || loadingTurns.anyUpTo(lastIdAtCheck, _ -> true)
-                    || loadingLooks.anyUpTo(lastIdAtCheck, _ -> true);
+            lastOverdueId = lastIdAtCheck;
             lastIdAtCheck = here.lastId();
+        } else if (!isDiskBehind) {
+            return;
         }
+        isDiskBehind = submitted.anyUpTo(lastOverdueId, _ -> true)
+                || loadingTurns.anyUpTo(lastOverdueId, _ -> true)
+                || loadingLooks.anyUpTo(lastOverdueId, _ -> true);
     }
 
     /** Puts the modification into the queue of its key. If the queue is idle, the next {@link #runReady} starts it. */
