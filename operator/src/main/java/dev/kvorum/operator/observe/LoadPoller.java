@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -52,10 +53,11 @@ public class LoadPoller {
     }
 
     /** Starts sampling in the background. {@code wake} triggers a pass of a cluster. */
-    public void start(Consumer<ClusterRef> wake) {
+    public void start(Consumer<ClusterRef> wake, Predicate<ClusterRef> exists) {
         long begunNs = System.nanoTime();
         threads.execute(() -> {
             while (!threads.isShutdown()) {
+                watched.keySet().removeIf(exists.negate());
                 tick(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNs), threads, wake);
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(TICK_MS));
             }

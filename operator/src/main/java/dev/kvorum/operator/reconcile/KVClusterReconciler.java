@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jboss.logging.Logger;
 
@@ -85,11 +86,12 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
         Consumer<ClusterRef> wake =
                 cluster -> answers.propagateEvent(new ResourceID(cluster.name(), cluster.namespace()));
         poller.onNews(wake);
-        poller.pollOnlyIf(cluster -> context.getPrimaryCache()
+        Predicate<ClusterRef> exists = cluster -> context.getPrimaryCache()
                 .get(new ResourceID(cluster.name(), cluster.namespace()))
                 .filter(found -> ClusterRef.of(found).equals(cluster))
-                .isPresent());
-        load.start(wake);
+                .isPresent();
+        poller.pollOnlyIf(exists);
+        load.start(wake, exists);
         others.attachTo(loop);
         leadership.onLead(() -> {
             context.getPrimaryCache().list().map(ResourceID::fromResource).forEach(answers::propagateEvent);
