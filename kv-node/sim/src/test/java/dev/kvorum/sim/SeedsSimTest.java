@@ -45,6 +45,7 @@ class SeedsSimTest {
             PAUSE, 540, a home took over again while it still read for the take-over before
             PAUSE, 595, the same
             CLOCK, 863, the same
+            CONNECTIONS, 66, a read with an unknown outcome closed a connection in the middle of a broken pipeline
             SWARM, 3677, the checker of messages began before a greeting from the faults had replaced a link
             SWARM, 10018, the checker of contended transactions began while a frame from the faults held up a link
             SWARM, 13443, the checker missed an expiry in undecided rounds that the next leader adopted together

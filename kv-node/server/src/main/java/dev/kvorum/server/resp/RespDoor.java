@@ -131,7 +131,8 @@ public final class RespDoor {
     public Future<Void> close(long graceMs, long replyGraceMs) {
         acceptor.stop();
         if (!servers.isEmpty()) {
-            loop.context().runOnContext(_ -> loop.after(Math.max(1, graceMs), this::closeAllButReaders));
+            long overdueMs = Math.clamp((replyGraceMs - graceMs) / 2, 1, OVERDUE_MS);
+            loop.context().runOnContext(_ -> loop.after(Math.max(1, graceMs), () -> closeAllButReaders(overdueMs)));
         }
         return Future.join(servers.stream()
                         .map(server -> server.shutdown(Math.max(graceMs, replyGraceMs), TimeUnit.MILLISECONDS))
@@ -141,7 +142,7 @@ public final class RespDoor {
 
     /**
      * Closes each present connection when all that its client has sent is answered. That may never be so for a shared
-     * connection to a slow node, so it soon begins no further command.
+     * connection to a slow node, so it soon becomes {@linkplain Connection#onCloseOverdue overdue}.
      */
     public void closeConnections() {
         for (RespConnection connection : acceptor.connections()) {
@@ -155,17 +156,17 @@ public final class RespDoor {
         }
     }
 
-    private void closeAllButReaders() {
+    private void closeAllButReaders(long overdueMs) {
         for (RespConnection connection : List.copyOf(acceptor.connections())) {
             if (connection.machine().isSendingReplies(MAX_PAUSE_MS)) {
                 connection.tell(Connection::onCloseOverdue);
-                loop.after(OVERDUE_MS, () -> connection.tell(Connection::stop));
+                loop.after(overdueMs, () -> connection.tell(Connection::stop));
             } else {
                 connection.abort();
             }
         }
         if (!acceptor.connections().isEmpty()) {
-            loop.after(MAX_PAUSE_MS / 10, this::closeAllButReaders);
+            loop.after(MAX_PAUSE_MS / 10, () -> closeAllButReaders(overdueMs));
         }
     }
 

@@ -222,9 +222,14 @@ class ConnectionIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"ioredis, Unanswered commands", "ioredis(bullmq_v5), Unanswered commands", "Lettuce, -OOM"})
-    void onlyIoredisIsMadeToFailTheRestOfAnEndlessPipeline(String library, String lastLine) {
-        ask(client, "CLIENT SETINFO LIB-NAME " + library);
+    @CsvSource({
+        "CLIENT SETINFO LIB-NAME ioredis(bullmq_v5), Unanswered commands",
+        "info, Unanswered commands",
+        "CLIENT SETINFO LIB-NAME Lettuce, -BUSY overloaded not run",
+        "INFO, -OOM"
+    })
+    void librariesThatResendCommandsAreMadeToFailTheRestOfAnEndlessPipeline(String greeting, String lastLine) {
+        client.send(greeting + "\r\nPING\r\n").readThrough("+PONG\r\n");
         refuseJobs();
         // Sent by the door's own loop, so that a stall of this process is no pause of the client.
         long timer = fixture.on(

@@ -56,6 +56,7 @@ public final class Connection {
     private boolean isLeaving;
     private boolean isOverdue;
     private boolean isInterrupted;
+    private boolean hasFailedUnanswered;
     private boolean isBrokenOff;
     private boolean mayStillSend;
 
@@ -131,7 +132,8 @@ public final class Connection {
 
     /** Whether replies are on their way, and the socket has not refused them for this long. */
     public boolean isSendingReplies(long pauseMs) {
-        return !owesNothing() && output.stalledMs() < pauseMs;
+        boolean owesErrors = broken.lastsUntilPause() && (isOpen() || state == State.ENDING);
+        return (!owesNothing() || owesErrors) && output.stalledMs() < pauseMs;
     }
 
     /** Whether a write may overtake, or has overtaken, the request that the store is just answering. */
@@ -542,13 +544,16 @@ public final class Connection {
     /** Bytes that reach a closed socket reset the connection, which destroys the replies that are still on the way. */
     private void finish() {
         boolean maySplitPipeline = isInterrupted && !isBrokenOff && broken.lastsUntilPause();
+        if (maySplitPipeline && !isHalfClosed && !hasFailedUnanswered) {
+            hasFailedUnanswered = true;
+            output.failUnanswered();
+            flush();
+            return;
+        }
         boolean mayBeReset = mayStillSend || input.hasCommands() || (isLeaving && output.mayBeInTransit());
         if ((maySplitPipeline || (mayBeReset && pipeline.writesBegun() > 0)) && !isHalfClosed) {
             state = State.LINGERING;
             lingersSinceMs = shell.nowMs();
-            if (maySplitPipeline) {
-                output.failUnanswered();
-            }
             output.shutdown();
         } else {
             becomeClosing();

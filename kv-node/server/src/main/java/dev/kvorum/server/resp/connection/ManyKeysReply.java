@@ -451,7 +451,7 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
         if (listOpen) {
             responder.machine.breakOff();
         } else {
-            (pipeline.isStopped() ? responder.closingOr(error) : error).writeTo(out);
+            (responder.closesAtFailure() ? responder.closingOr(error) : error).writeTo(out);
         }
         written = keys.length;
         abandon();

@@ -7,6 +7,7 @@ import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespWriter;
+import dev.kvorum.server.resp.wire.UnansweredCommands;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -29,9 +30,6 @@ final class RespOutput implements Output {
 
     /** How long a slow reader may leave large replies in the kernel's buffer. */
     private static final int TRANSIT_MS = 5_000;
-
-    /** No reply begins with a letter, so this is a protocol error (decision 0019). */
-    private static final String NOT_RUN = "Unanswered commands were not run, because an earlier write has failed.\r\n";
 
     private final NetSocketInternal socket;
     private final Channel channel;
@@ -258,11 +256,13 @@ final class RespOutput implements Output {
         return offeredBytes > 0 || loop.nowMs() < inTransitUntilMs;
     }
 
-    /** At a protocol error, ioredis fails all commands that it has sent. Other libraries may fail only the first. */
     @Override
     public void failUnanswered() {
-        if (client.library().startsWith("ioredis")) {
-            send(ByteBufUtil.writeAscii(channel.alloc(), NOT_RUN));
+        ByteBuf failure = UnansweredCommands.failureFor(client);
+        if (failure.isReadable()) {
+            backlog.add(failure);
+            backlogBytes += failure.readableBytes();
+            sendBacklog();
         }
     }
 

@@ -81,6 +81,11 @@ final class Responder {
         return manner == ReplyDetail.REDIS && closesAtFailure ? closingOr(error) : error;
     }
 
+    /** Whether the connection has stopped at an unknown outcome. */
+    boolean closesAtFailure() {
+        return closesAtFailure;
+    }
+
     /** Closes the connection in place of this error, unless a later write would lose its reply. */
     Reply closingOr(Reply error) {
         return out -> {

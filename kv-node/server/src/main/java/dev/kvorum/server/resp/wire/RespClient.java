@@ -32,6 +32,7 @@ public final class RespClient {
     private String name = "";
     private String library = "";
     private String libraryVersion = "";
+    private boolean hasCheckedReadiness;
     private boolean introduced;
     private boolean onlyScanned = true;
     private @Nullable Supplier<Endpoint> endpoint;
@@ -168,9 +169,14 @@ public final class RespClient {
         flags = letters;
     }
 
-    /** The name from {@code CLIENT SETINFO}, or an empty string. */
-    public String library() {
-        return library;
+    /** The client has sent {@code info} in lower case and without arguments, as ioredis does when it connects. */
+    public void onReadyCheck() {
+        hasCheckedReadiness = true;
+    }
+
+    /** The name from {@code CLIENT SETINFO}, which older ioredis and its forks do not send; or an empty string. */
+    String library() {
+        return library.isEmpty() && hasCheckedReadiness ? "ioredis" : library;
     }
 
     /** The library's part of the line in {@code CLIENT LIST}. */

@@ -45,6 +45,9 @@ public final class ReportCommands {
     }
 
     public void info(RespConnection connection, Arguments arguments) {
+        if (arguments.count() == 1 && arguments.bytes(0)[0] == 'i') {
+            connection.client().onReadyCheck();
+        }
         Set<String> wanted = words(arguments, 1);
         boolean isAll = wanted.contains("all") || wanted.contains("everything");
         boolean isDefault = wanted.isEmpty() || wanted.contains("default");
