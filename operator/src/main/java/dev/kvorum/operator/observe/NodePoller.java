@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * Polls the admin API of each node on a virtual thread of its own and keeps the last answer. When an answer differs
  * from the previous one, a pass of the node's KVCluster is triggered.
  *
- * <p>Each pass names the pods to poll ({@link #watch}), and polling of the KVCluster's other pods ends. It also ends when
- * the KVCluster is deleted, because its pods' addresses soon belong to others, and ten minutes after the last pass.
+ * <p>Each pass names the pods to poll ({@link #watch}), and polling of the KVCluster's other pods ends. It also ends
+ * ten minutes after the last pass, and when the KVCluster is deleted, whose addresses soon belong to other pods.
  */
 @Singleton
 public class NodePoller implements NodeWatch {
