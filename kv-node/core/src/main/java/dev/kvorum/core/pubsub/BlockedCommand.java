@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * One blocking command at its door. It tries its keys in turn, waits, and tries a key again when that is woken. The
  * shell reports each event, and then asks for what comes {@link #next}.
  *
+ * <p>A pop cannot be withdrawn, and a push may overtake it after its client has left. So a key that is not expected to
+ * have an element is first probed with {@code EXISTS}. A stream's entries stay pending, and need no probe.
+ *
  * <p>The pops of one key share an id, because an empty one leaves no receipt. A pop whose outcome is unknown is
  * repeated before anything else happens, even beyond the timeout, because only its receipt may hold the element.
  */
@@ -62,6 +65,9 @@ public final class BlockedCommand {
     private final List<Topic> topics;
     private final BitSet due = new BitSet();
 
+    /** The keys whose next try is a pop, not a probe. */
+    private final BitSet filled = new BitSet();
+
     /** For each key, the number in the id of its pops. */
     private final long[] numbers;
 
@@ -75,6 +81,8 @@ public final class BlockedCommand {
     private boolean spansSlots;
     private boolean mustStepBack;
     private boolean isTrying;
+    private boolean isProbing;
+    private boolean isClientGone;
     private boolean hasJoined;
     private boolean hasDoubted;
     private boolean hasClientLeft;
@@ -105,6 +113,7 @@ public final class BlockedCommand {
                 .toList();
         this.numbers = LongStream.range(0, topics.size()).toArray();
         due.set(0, topics.size());
+        filled.set(0, topics.size());
     }
 
     public List<Topic> topics() {
@@ -136,10 +145,29 @@ public final class BlockedCommand {
         spansSlots = spec.keys(words).size() > 1;
     }
 
-    public void onWake(Topic key) {
+    /** Makes the first tries probes too. That costs a round trip if a key has an element. */
+    public void probeFirst() {
+        filled.clear();
+    }
+
+    public boolean isProbing() {
+        return isProbing;
+    }
+
+    /** The key that has given an element to this command, or null. */
+    public @Nullable Topic servedKey() {
+        if (read != null && triesAllKeys && read instanceof Answer.Array(List<Answer> named) && !isOfStreams()) {
+            List<Answer> keys = blocking.keys(words).stream().map(Answer::bulk).toList();
+            return topics.get(Math.max(0, keys.indexOf(named.getFirst())));
+        }
+        return read == null ? null : topics.get(present);
+    }
+
+    public void onWake(Topic key, WakeCause cause) {
         int index = topics.indexOf(key);
         if (index >= 0) {
             due.set(index);
+            filled.set(index, cause == WakeCause.ELEMENT || filled.get(index));
         }
     }
 
@@ -154,13 +182,20 @@ public final class BlockedCommand {
         hasClientLeft = !spec.onlyReads();
     }
 
+    /** The client is taken to read nothing more, so no further key is popped. */
+    public void onClientGone() {
+        isClientGone = !isOfStreams();
+    }
+
     public boolean hasClientLeft() {
         return hasClientLeft;
     }
 
     public void onReply(long nowMs, ClientReply reply) {
         isTrying = false;
-        if (reply instanceof Failed failed) {
+        if (isProbing) {
+            onProbed(nowMs, reply);
+        } else if (reply instanceof Failed failed) {
             onFailure(nowMs, failed);
         } else {
             doubt = null;
@@ -197,7 +232,11 @@ public final class BlockedCommand {
             due.clear();
         }
         int index = due.nextSetBit(read == null ? 0 : present + 1);
-        return index >= 0 && (!hasJoined || nowMs < deadlineMs) ? attempt(index) : afterTries(nowMs);
+        if (index < 0 || isClientGone || (hasJoined && nowMs >= deadlineMs)) {
+            return afterTries(nowMs);
+        }
+        boolean mayHaveElement = triesAllKeys ? !filled.isEmpty() : filled.get(index);
+        return mayHaveElement || isOfStreams() ? attempt(index) : probe(index);
     }
 
     /** Entries that one stream has given to a consumer are shown even if another stream fails. */
@@ -221,10 +260,40 @@ public final class BlockedCommand {
         return new Join();
     }
 
-    private Try attempt(int index) {
+    private void begin(int index) {
         present = triesAllKeys ? 0 : index;
         isTrying = true;
-        due.clear(present, triesAllKeys ? topics.size() : present + 1);
+        due.clear(present, endOfTriedKeys());
+    }
+
+    private int endOfTriedKeys() {
+        return triesAllKeys ? topics.size() : present + 1;
+    }
+
+    private Try probe(int index) {
+        begin(index);
+        isProbing = true;
+        List<byte[]> exists = new ArrayList<>(Words.of("EXISTS").all());
+        exists.addAll(blocking.keys(words).subList(present, endOfTriedKeys()));
+        return new Try(new Words(exists, words.protocol()), null);
+    }
+
+    /** After an error that will not pass, the pop runs, and reports its own. */
+    private void onProbed(long nowMs, ClientReply reply) {
+        isProbing = false;
+        if (reply instanceof ClientReply.Ran ran) {
+            onProbed(nowMs, ran.steps().getFirst());
+        } else if (reply instanceof Failed failed && PASSING.contains(failed.code())) {
+            onFailure(nowMs, Failed.notApplied(failed.code(), failed.detail()));
+        } else if (!(reply instanceof ClientReply.Answered it && it.answer().equals(Answer.integer(0)))) {
+            due.set(present);
+            filled.set(present);
+        }
+    }
+
+    private Try attempt(int index) {
+        begin(index);
+        filled.clear(present, endOfTriedKeys());
         RequestId id =
                 series == null ? null : new RequestId(series.seriesHigh(), series.seriesLow(), numbers[present], 0);
         return new Try(triesAllKeys ? words : blocking.alone(words, index), id);
@@ -270,6 +339,7 @@ public final class BlockedCommand {
             // The reply may be too large only for a receipt.
             series = null;
             due.set(present);
+            filled.set(present);
         } else if (failed.code() == ErrorCode.VALUE_TOO_LARGE && triesAllKeys) {
             tryKeysApart();
         } else if (isUnknown || hasClientLeft || !PASSING.contains(failed.code())) {

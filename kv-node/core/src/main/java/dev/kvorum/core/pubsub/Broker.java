@@ -117,7 +117,8 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerInput.Dropped(NodeId to, var message) -> onDropped(to, message);
             case BrokerInput.Received(NodeId from, var message) -> onMessage(nowMs, from, message);
             case BrokerInput.Join(long client, var topics) -> onJoin(nowMs, client, topics);
-            case BrokerInput.Leave(long client, var topics) -> topics.forEach(topic -> leave(client, topic));
+            case BrokerInput.Leave(long client, var topics, var served) ->
+                topics.forEach(topic -> leave(client, topic, served));
             case BrokerInput.StepBack(long client, var topics) ->
                 topics.forEach(topic -> change(topic, line -> line.own.addLast(client)));
             case BrokerInput.Configure(int bucket, var flags, long wallMs) ->
@@ -145,7 +146,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         if (nowMs >= retryAtMs) {
             retryAtMs = nowMs + RETRY_MS;
             inform();
-            directory.all().forEach(this::wake);
+            directory.all().forEach(line -> wake(line, WakeCause.RECHECK));
         }
     }
 
@@ -170,7 +171,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         others.onClosed(node);
         order.onClosed(node);
         directory.forget(node);
-        directory.all().forEach(this::wake);
+        directory.all().forEach(line -> wake(line, WakeCause.RECHECK));
     }
 
     private void onDropped(NodeId to, BrokerMessage message) {
@@ -200,7 +201,8 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             case BrokerMessage.Clock(VectorClock clock) -> order.learn(clock);
             case BrokerMessage.Probe() -> effects.add(new BrokerEffect.Send(from, order.progress()));
             case BrokerMessage.Progress(long source, long number) -> order.onProgress(from, source, number);
-            case BrokerMessage.Filled(Topic key) -> directory.matching(key).forEach(this::wake);
+            case BrokerMessage.Filled(Topic key) ->
+                directory.matching(key).forEach(line -> wake(line, WakeCause.ELEMENT));
             case BrokerMessage.Behind(int bucket) -> behindUntilMs.put(bucket, nowMs + BEHIND_MS);
         }
     }
@@ -222,12 +224,12 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         }
     }
 
-    private void leave(long client, Topic topic) {
+    private void leave(long client, Topic topic, @Nullable Topic served) {
         change(topic, line -> {
             boolean wasFirst = isFirst(line, client);
             line.own.remove(client);
             if (wasFirst && topic.kind() != Topic.Kind.STREAM) {
-                wake(line);
+                wake(line, topic.equals(served) ? WakeCause.ELEMENT : WakeCause.RECHECK);
             }
         });
     }
@@ -277,7 +279,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
             Topic key = Topic.of(Topic.bucketOf(filled.bucket()), kind, filled.bytes());
             TreeSet<NodeId> nodes = new TreeSet<>();
             for (Listeners line : directory.matching(key)) {
-                wake(line);
+                wake(line, WakeCause.ELEMENT);
                 nodes.addAll(line.elsewhere.keySet());
             }
             nodes.forEach(node -> effects.add(new BrokerEffect.Send(node, new BrokerMessage.Filled(key))));
@@ -314,16 +316,17 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         }
     }
 
-    private void wake(Listeners line) {
+    private void wake(Listeners line, WakeCause cause) {
         if (line.topic.kind().isKey() && !line.own.isEmpty()) {
             boolean all = line.topic.kind() == Topic.Kind.STREAM;
-            effects.add(new BrokerEffect.Wake(all ? List.copyOf(line.own) : List.of(line.own.getFirst()), line.topic));
+            effects.add(new BrokerEffect.Wake(
+                    all ? List.copyOf(line.own) : List.of(line.own.getFirst()), line.topic, cause));
         }
     }
 
     private void wakeIfItsTurn(Listeners line, long client) {
         if (line.topic.kind() == Topic.Kind.STREAM || isFirst(line, client)) {
-            effects.add(new BrokerEffect.Wake(List.of(client), line.topic));
+            effects.add(new BrokerEffect.Wake(List.of(client), line.topic, WakeCause.RECHECK));
         }
     }
 

@@ -11,7 +11,7 @@ public sealed interface BrokerEffect {
     record Deliver(List<Long> clients, Topic topic, BrokerMessage.Published message) implements BrokerEffect {}
 
     /** These blocked clients must try the key again. */
-    record Wake(List<Long> clients, Topic key) implements BrokerEffect {}
+    record Wake(List<Long> clients, Topic key, WakeCause cause) implements BrokerEffect {}
 
     record Synced(long client) implements BrokerEffect {}
 }

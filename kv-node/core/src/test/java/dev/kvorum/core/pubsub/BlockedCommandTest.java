@@ -19,6 +19,7 @@ import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -33,17 +34,62 @@ class BlockedCommandTest {
     private static final End SERVED = new End(Answer.array(Answer.bulk("b"), Answer.bulk("job")));
 
     private final MemoryRedis redis = MemoryRedis.led();
+    private final List<String> tried = new ArrayList<>();
 
     @Test
     void waitsThroughAValueOfAnotherKindUntilAKeyIsFilled() {
         BlockedCommand command = blocked(SERIES, "BLPOP a b 0");
         assertThat(run(command)).isEqualTo(new Join());
         redis.call("ZADD", "a", "1", "member");
-        command.onWake(command.topics().get(0));
+        command.onWake(command.topics().get(0), WakeCause.ELEMENT);
         assertThat(run(command)).isEqualTo(new Rest(BlockedCommand.NEVER));
         redis.call("RPUSH", "b", "job");
-        command.onWake(command.topics().get(1));
+        command.onWake(command.topics().get(1), WakeCause.ELEMENT);
         assertThat(run(command)).isEqualTo(SERVED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "BLPOP {b}a b 0, true",
+        "BLPOP a b 0, false",
+        "BLMPOP 0 2 a b LEFT, false",
+        "BLMPOP 0 2 {b}a b LEFT, true"
+    })
+    void keysArePoppedOnlyWhenTheyHaveAnElement(String line, boolean together) {
+        BlockedCommand command = blocked(SERIES, line);
+        command.probeFirst();
+        if (together) {
+            command.tryKeysTogether();
+        }
+        assertThat(run(command)).isEqualTo(new Join());
+        command.topics().forEach(topic -> command.onWake(topic, WakeCause.RECHECK));
+        assertThat(run(command)).isEqualTo(new Rest(BlockedCommand.NEVER));
+        assertThat(tried).containsOnly("EXISTS");
+        redis.call("RPUSH", "b", "job");
+        command.onWake(command.topics().get(1), WakeCause.RECHECK);
+        assertThat(run(command)).isInstanceOf(End.class);
+        assertThat(command.servedKey()).isEqualTo(command.topics().get(1));
+        assertThat(redis.call("LLEN", "b")).isEqualTo(Answer.integer(0));
+    }
+
+    @Test
+    void aPushWakesThePopWithoutAProbe() {
+        BlockedCommand command = blocked(SERIES, "BLPOP b 0");
+        assertThat(run(command)).isEqualTo(new Join());
+        redis.call("RPUSH", "b", "job");
+        command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
+        command.onWake(command.topics().getFirst(), WakeCause.RECHECK);
+        assertThat(run(command)).isEqualTo(SERVED);
+        assertThat(tried).containsExactly("BLPOP", "BLPOP");
+    }
+
+    @Test
+    void aProbeWithAnUnknownOutcomeDoesNotEndTheWait() {
+        BlockedCommand command = blocked(null, "BLPOP b 0");
+        command.probeFirst();
+        assertThat(command.next(0)).isInstanceOf(Try.class);
+        command.onReply(0, UNKNOWN);
+        assertThat(command.next(0)).isEqualTo(new Join());
     }
 
     @Test
@@ -62,7 +108,7 @@ class BlockedCommandTest {
         assertThat(run(command)).isEqualTo(new Join());
         redis.call("RPUSH", "{t}a", "first");
         redis.call("RPUSH", "{t}b", "second");
-        command.onWake(command.topics().get(1));
+        command.onWake(command.topics().get(1), WakeCause.ELEMENT);
         assertThat(run(command)).isEqualTo(new End(Answer.array(Answer.bulk("{t}a"), Answer.bulk("first"))));
     }
 
@@ -73,7 +119,7 @@ class BlockedCommandTest {
         assertThat(run(command)).isEqualTo(new Join());
         redis.call("SADD", "{b}a", "member");
         redis.call("RPUSH", "b", "job");
-        command.onWake(command.topics().get(1));
+        command.onWake(command.topics().get(1), WakeCause.ELEMENT);
         assertThat(run(command)).isEqualTo(SERVED);
     }
 
@@ -85,7 +131,7 @@ class BlockedCommandTest {
         assertThat(command.next(0)).isInstanceOf(Try.class);
         command.onReply(0, NO_HOME);
         assertThat(command.next(0)).isEqualTo(new Join());
-        command.onWake(command.topics().getFirst());
+        command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
         assertThat(command.next(0)).isInstanceOf(Try.class);
         command.onReply(0, NO_HOME);
         assertThat(command.next(0) instanceof BlockedCommand.StepBack).isEqualTo(stepsBack);
@@ -96,10 +142,10 @@ class BlockedCommandTest {
     void popAfterAnIgnoredErrorHasANewId() {
         BlockedCommand command = blocked(SERIES, "BLPOP b 0");
         assertThat(run(command)).isEqualTo(new Join());
-        command.onWake(command.topics().getFirst());
+        command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
         Try first = (Try) command.next(0);
         command.onReply(0, answered(CommandError.wrongType().answer()));
-        command.onWake(command.topics().getFirst());
+        command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
         assertThat(((Try) command.next(0)).id()).isNotNull().isNotEqualTo(first.id());
     }
 
@@ -123,7 +169,7 @@ class BlockedCommandTest {
     void wakeDuringATryIsKept() {
         BlockedCommand command = blocked(SERIES, "BLPOP b 0");
         Next first = command.next(0);
-        command.onWake(command.topics().getFirst());
+        command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
         command.onReply(0, answered(Answer.NIL_ARRAY));
         assertThat(command.next(0)).isEqualTo(first);
     }
@@ -170,7 +216,7 @@ class BlockedCommandTest {
         assertThat(run(command)).isEqualTo(new Join());
         redis.call("XADD", "a", "2-0", "new", "1");
         redis.call("XADD", "b", "1-0", "new", "2");
-        command.topics().forEach(command::onWake);
+        command.topics().forEach(topic -> command.onWake(topic, WakeCause.RECHECK));
         assertThat(run(command)).isEqualTo(new End(redis.call("XREAD", "STREAMS", "a", "b", "1-0", "0")));
     }
 
@@ -193,7 +239,7 @@ class BlockedCommandTest {
         BlockedCommand command = blocked(SERIES, "XREADGROUP GROUP g c BLOCK 0 STREAMS a >");
         assertThat(run(command)).isEqualTo(new Join());
         redis.call(change.split(" ", -1));
-        command.onWake(command.topics().getFirst());
+        command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
         assertThat(((Answer.Failure) ((End) run(command)).answer()).line()).startsWith(error);
     }
 
@@ -208,7 +254,7 @@ class BlockedCommandTest {
             }
             command.onReply(0, answered(Answer.NIL_ARRAY));
             assertThat(command.next(0)).isEqualTo(new Join());
-            command.onWake(command.topics().getFirst());
+            command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
             Try later = (Try) command.next(0);
             assertThat(later.id()).isNotNull().isEqualTo(first.id());
             assertThat(later.words().text(1)).isEqualTo(isDoubted ? "GROUP" : "KV.RETRY");
@@ -218,6 +264,7 @@ class BlockedCommandTest {
     private Next run(BlockedCommand command) {
         Next next = command.next(0);
         while (next instanceof Try attempt) {
+            tried.add(attempt.words().name());
             command.onReply(0, answered(redis.call(attempt.words())));
             next = command.next(0);
         }

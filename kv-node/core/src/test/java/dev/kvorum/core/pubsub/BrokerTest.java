@@ -135,7 +135,7 @@ class BrokerTest {
         join(0, 1, JOBS);
         notice(1, new Notice.Filled(KEY));
         assertThat(told).isEmpty();
-        assertThat(pass()).containsExactly("wake [1]");
+        assertThat(pass()).containsExactly("probe [1]");
     }
 
     @Test
@@ -145,10 +145,12 @@ class BrokerTest {
         pass();
         notice(1, new Notice.Filled(KEY));
         assertThat(pass()).containsExactly("wake [3]", "wake [4, 5]");
-        step(0, new BrokerInput.Leave(3, List.of(JOBS)));
+        step(0, new BrokerInput.Leave(3, List.of(JOBS), JOBS));
         assertThat(pass()).containsExactly("wake [1]");
+        step(0, new BrokerInput.Leave(1, List.of(JOBS)));
+        assertThat(pass()).containsExactly("probe [2]");
         step(0, new BrokerInput.Tick());
-        assertThat(pass()).containsExactly("wake [1]", "wake [4, 5]");
+        assertThat(pass()).containsExactly("probe [2]", "probe [4, 5]");
     }
 
     @Test
@@ -175,7 +177,7 @@ class BrokerTest {
         notice(1, new Notice.Filled(KEY));
         assertThat(pass()).containsExactly("wake [1]", "wake [3]");
         step(0, new BrokerInput.Leave(3, List.of(stream.ofGroup(new byte[] {'b'}))));
-        assertThat(pass()).containsExactly("wake [4]");
+        assertThat(pass()).containsExactly("probe [4]");
     }
 
     @Test
@@ -398,7 +400,8 @@ class BrokerTest {
                 case BrokerEffect.Send(var to, var message) -> wire.add(new Sent(node, IDS.indexOf(to), message));
                 case BrokerEffect.Deliver(var clients, var _, var it) ->
                     told.add(clients + " " + it.channel().name() + " " + new String(it.content(), UTF_8));
-                case BrokerEffect.Wake(var clients, var _) -> told.add("wake " + clients);
+                case BrokerEffect.Wake(var clients, var _, WakeCause cause) ->
+                    told.add((cause == WakeCause.ELEMENT ? "wake " : "probe ") + clients);
                 case BrokerEffect.Synced(long client) -> told.add("synced " + client);
             }
         });

@@ -9,6 +9,7 @@ import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.CausalOrder;
 import dev.kvorum.core.pubsub.Topic;
 import dev.kvorum.core.pubsub.VectorClock;
+import dev.kvorum.core.pubsub.WakeCause;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
@@ -49,7 +50,7 @@ public final class BrokerShell implements Audience {
 
         void onMessage(Topic subscribed, Published message);
 
-        void onWake(Topic key);
+        void onWake(Topic key, WakeCause cause);
 
         void onSynced();
 
@@ -209,9 +210,9 @@ public final class BrokerShell implements Audience {
         step(new BrokerInput.Join(id, keys));
     }
 
-    public synchronized void onUnblocked(long id, List<Topic> keys) {
+    public synchronized void onUnblocked(long id, List<Topic> keys, @Nullable Topic served) {
         blockedUsers.remove(id);
-        step(new BrokerInput.Leave(id, keys));
+        step(new BrokerInput.Leave(id, keys, served));
     }
 
     /** Returns false unless the client is blocked, and logged in as this user. */
@@ -316,7 +317,8 @@ public final class BrokerShell implements Audience {
                 delivered += ids.size();
                 tell(ids, message, client -> client.onMessage(topic, message));
             }
-            case BrokerEffect.Wake(var ids, Topic key) -> tell(ids, null, client -> client.onWake(key));
+            case BrokerEffect.Wake(var ids, Topic key, WakeCause cause) ->
+                tell(ids, null, client -> client.onWake(key, cause));
             case BrokerEffect.Synced(long id) -> tell(List.of(id), null, Client::onSynced);
         }
     }

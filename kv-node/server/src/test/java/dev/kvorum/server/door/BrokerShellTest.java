@@ -9,6 +9,7 @@ import dev.kvorum.core.pubsub.BrokerMessage;
 import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.Topic;
 import dev.kvorum.core.pubsub.VectorClock;
+import dev.kvorum.core.pubsub.WakeCause;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.server.memory.Budget;
@@ -43,7 +44,7 @@ class BrokerShellTest {
         }
 
         @Override
-        public void onWake(Topic key) {}
+        public void onWake(Topic key, WakeCause cause) {}
 
         @Override
         public void onSynced() {}

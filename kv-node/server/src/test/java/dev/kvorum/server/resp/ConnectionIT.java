@@ -42,13 +42,15 @@ class ConnectionIT extends RespTalk {
         for (int job = 0; job < 40; job++) {
             ask(other, "RPUSH q " + JOB);
         }
-        fixture.run(fixture.requests::hold);
-        socket.send(take + "\r\n");
-        fixture.waitUntilHeld(1);
-        settings.budget().clients().add(settings.budget().clients().mostBytes());
-        fixture.run(fixture.requests::release);
+        fixture.run(() -> fixture.requests.failWhen(request -> {
+            if (!request.operation().onlyReads()) {
+                settings.budget().clients().add(settings.budget().clients().mostBytes());
+            }
+            return null;
+        }));
 
-        assertThat(socket.endSending().readAll().contains(BULK.repeat(40))).isTrue();
+        assertThat(socket.send(take + "\r\n").endSending().readAll().contains(BULK.repeat(40)))
+                .isTrue();
     }
 
     @ParameterizedTest
@@ -235,6 +237,57 @@ class ConnectionIT extends RespTalk {
 
         assertThat(socket.readAll()).contains("was not run");
         assertThat(ask(other, "LLEN q")).isEqualTo(":1\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"BLPOP q 0", "BRPOP r q 0", "BLMPOP 0 1 q LEFT"})
+    void aWorkerThatLeavesWhileItsLeaderStallsTakesNoLaterJob(String pop) {
+        ask(other, "RPUSH q job");
+        fixture.run(fixture.requests::hold);
+        socket.send(pop + "\r\n" + pop + "\r\nPING\r\n");
+        fixture.waitUntilHeld(1);
+        fixture.on(() -> fixture.vertx.timer(50));
+        socket.endSending();
+        assertThat(ask(other, "PING") + ask(other, "PING")).isEqualTo("+PONG\r\n+PONG\r\n");
+        // To the held try, the job is one that has overtaken it.
+        fixture.run(fixture.requests::release);
+
+        assertThat(socket.readAll()).isEqualTo("*-1\r\n*-1\r\n+PONG\r\n");
+        assertThat(ask(other, "LLEN q")).isEqualTo(":1\r\n");
+    }
+
+    @Test
+    void aPopRunsAlthoughItsProbeIsRefused() {
+        ask(other, "RPUSH q job");
+        fixture.run(
+                () -> fixture.requests.failWhen(request -> request.operation().onlyReads() ? FULL : null));
+
+        assertThat(socket.send("BLPOP q 0\r\n").read(2)).isEqualTo("*2");
+    }
+
+    @Test
+    void aProbeInAQuorumBucketGoesToTheHomeAndOnlyReads() {
+        assertThat(socket.send("KV.BUCKET orders\r\nBLPOP q 0.01\r\n").readThrough("*-1\r\n"))
+                .startsWith("+OK");
+
+        assertThat(fixture.requests.last())
+                .matches(last -> last != null
+                        && last.operation().onlyReads()
+                        && !last.operation().isRead());
+    }
+
+    @Test
+    void aBusyWorkerNeedsOneRequestForEachJob() {
+        ask(other, "RPUSH q 1 2 3");
+        var tries = new AtomicInteger();
+        fixture.run(() -> fixture.requests.failWhen(request -> {
+            tries.addAndGet(request.isTry() ? 1 : 0);
+            return null;
+        }));
+
+        socket.send("BLPOP q 0\r\n".repeat(3)).readThrough("\r\n3\r\n");
+
+        assertThat(tries).as("one probe and three pops").hasValue(4);
     }
 
     @Test

@@ -12,6 +12,7 @@ import dev.kvorum.core.node.connection.Shell;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.pubsub.BlockedCommand;
 import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.pubsub.WakeCause;
 import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.Achieved;
@@ -98,7 +99,8 @@ final class Accepted implements Shell, Input {
         if (!machine.isClosed()) {
             machine.onTick();
             machine.onWake(
-                    Topic.of(0, Topic.Kind.LIST, target.requests.key(Jobs.QUEUE).bytes()));
+                    Topic.of(0, Topic.Kind.LIST, target.requests.key(Jobs.QUEUE).bytes()),
+                    dice.pick(List.of(WakeCause.values())));
             port.node.later(250_000, this::tick);
         }
     }

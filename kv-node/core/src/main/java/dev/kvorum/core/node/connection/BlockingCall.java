@@ -3,6 +3,7 @@ package dev.kvorum.core.node.connection;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.pubsub.BlockedCommand;
 import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.pubsub.WakeCause;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -56,8 +57,16 @@ public final class BlockingCall {
         return !isOver && command.hasJoined();
     }
 
-    void onWake(Topic key) {
-        command.onWake(key);
+    boolean isProbing() {
+        return command.isProbing();
+    }
+
+    boolean wasServed() {
+        return command.servedKey() != null;
+    }
+
+    void onWake(Topic key, WakeCause cause) {
+        command.onWake(key, cause);
         drive();
     }
 
@@ -68,6 +77,10 @@ public final class BlockingCall {
 
     void onClientLeft() {
         command.onClientLeft();
+    }
+
+    void onClientGone() {
+        command.onClientGone();
     }
 
     void abandon() {

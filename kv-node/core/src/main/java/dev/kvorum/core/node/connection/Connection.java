@@ -2,6 +2,7 @@ package dev.kvorum.core.node.connection;
 
 import dev.kvorum.core.pubsub.BlockedCommand;
 import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.pubsub.WakeCause;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
@@ -20,6 +21,12 @@ public final class Connection {
 
     /** A stopping node keeps a lingering connection for so long, because a reset would destroy its last replies. */
     private static final int MIN_LINGER_MS = 1_000;
+
+    /** A client that shuts down so soon after its last command, as nc does, still wants an element that is there. */
+    private static final int PROMPT_SHUTDOWN_MS = 40;
+
+    /** For so long after it has got an element, a worker pops without a probe, which would slow it down. */
+    private static final int BUSY_WORKER_MS = 1_000;
 
     private enum State {
         OPEN,
@@ -48,6 +55,8 @@ public final class Connection {
 
     private @Nullable BlockingCall blocking;
     private long lastReadMs;
+    private long lastBytesMs;
+    private long busyUntilMs = Long.MIN_VALUE;
     private long lingersSinceMs;
     private long writesDelivered;
     private boolean runsAlone;
@@ -62,6 +71,7 @@ public final class Connection {
     private boolean hasFailedUnanswered;
     private boolean isBrokenOff;
     private boolean mayStillSend;
+    private boolean hasLeftWhileWaiting;
 
     public Connection(Shell shell, Input input, Output output, ClientMemory budget) {
         this.shell = shell;
@@ -159,6 +169,7 @@ public final class Connection {
     /** Bytes have arrived. Unless they are to be discarded, {@code append} is asked to add them to the input. */
     public void onBytes(Runnable append) {
         lastReadMs = shell.nowMs();
+        lastBytesMs = lastReadMs;
         if (!isOpen()) {
             mayStillSend = true;
             return;
@@ -188,6 +199,10 @@ public final class Connection {
         isHalfClosed = true;
         if (blocking != null) {
             blocking.onClientLeft();
+            if (shell.nowMs() - lastBytesMs > PROMPT_SHUTDOWN_MS && !input.hasUndelivered()) {
+                blocking.onClientGone();
+                hasLeftWhileWaiting = blocking.isProbing();
+            }
         }
         if (isBlocked()) {
             // A client that has gone looks the same, and its further pops would lose their elements.
@@ -210,9 +225,9 @@ public final class Connection {
         goOn();
     }
 
-    public void onWake(Topic key) {
+    public void onWake(Topic key, WakeCause cause) {
         if (blocking != null) {
-            blocking.onWake(key);
+            blocking.onWake(key, cause);
         }
     }
 
@@ -294,6 +309,9 @@ public final class Connection {
     /** The command that ran alone has queued its reply. */
     public void release() {
         runsAlone = false;
+        if (blocking != null) {
+            busyUntilMs = blocking.wasServed() ? shell.nowMs() + BUSY_WORKER_MS : Long.MIN_VALUE;
+        }
         blocking = null;
         advance();
         flushLater();
@@ -306,6 +324,11 @@ public final class Connection {
         }
         if (isHalfClosed) {
             command.onClientLeft();
+        } else if (shell.nowMs() >= busyUntilMs) {
+            command.probeFirst();
+        }
+        if (hasLeftWhileWaiting) {
+            command.onClientGone();
         }
         blocking = new BlockingCall(shell, pipeline, command, client);
         blocking.drive();

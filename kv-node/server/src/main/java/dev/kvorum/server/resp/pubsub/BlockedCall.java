@@ -11,6 +11,7 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
@@ -28,6 +29,7 @@ import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.TransactionKeys;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Objects;
 
 /** The server's part of a {@link BlockingCall}: its permissions, its memory, and its place in the broker's lines. */
@@ -101,11 +103,15 @@ public final class BlockedCall implements BlockingCall.Client {
     @Override
     public ClientRequest request(Words words) {
         if (!client.isAdmitted()) {
-            throw new CommandError(connection.admission().refusal(words.name()));
+            throw new CommandError(connection.admission().refusal(spec.name()));
         }
         Step step = connection.session().step(bucket, Objects.requireNonNull(Specs.named(words.name())), words);
+        // In a quorum bucket, a plain read may go to replicas that lack the element. A program goes to the home.
+        Operation operation = command.isProbing() && !bucket.isLed()
+                ? new Operation.Program(List.of(step), List.of(), Operation.Program.OnUnmet.GO_ON)
+                : step.operation();
         int timeoutMs = connection.loop().config().requestTimeoutMs();
-        return connection.choices().options().request(bucket, step.key(), step.operation(), timeoutMs);
+        return connection.choices().options().request(bucket, step.key(), operation, timeoutMs);
     }
 
     /** Only a command that has found its keys empty needs room among the topics. */
@@ -130,7 +136,7 @@ public final class BlockedCall implements BlockingCall.Client {
         trying.release();
         memory.release();
         if (command.hasJoined()) {
-            client.broker.onUnblocked(client.id, command.topics());
+            client.broker.onUnblocked(client.id, command.topics(), command.servedKey());
         }
         connection.timer().worked(workedNs);
     }

@@ -5,6 +5,7 @@ import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.ChannelRights;
 import dev.kvorum.core.pubsub.Topic;
+import dev.kvorum.core.pubsub.WakeCause;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.resp.Answer;
@@ -179,7 +180,6 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     @Override
     public void leave() {
-
         broker.forget(id);
         broker.step(new BrokerInput.Leave(id, all()));
         topics.clear();
@@ -217,8 +217,8 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     }
 
     @Override
-    public void onWake(Topic key) {
-        connection.tell(machine -> machine.onWake(key));
+    public void onWake(Topic key, WakeCause cause) {
+        connection.tell(machine -> machine.onWake(key, cause));
     }
 
     @Override
