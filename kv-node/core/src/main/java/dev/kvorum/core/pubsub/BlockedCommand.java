@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * shell reports each event, and then asks for what comes {@link #next}.
  *
  * <p>A pop cannot be withdrawn, and a push may overtake it after its client has left. So a key that is not expected to
- * have an element is first probed with {@code EXISTS}. A stream's entries stay pending, and need no probe.
+ * have an element is first probed with {@code EXISTS}. Streams are not: a group's entries stay pending.
  *
  * <p>The pops of one key share an id, because an empty one leaves no receipt. A pop whose outcome is unknown is
  * repeated before anything else happens, even beyond the timeout, because only its receipt may hold the element.
@@ -81,6 +81,7 @@ public final class BlockedCommand {
     private boolean spansSlots;
     private boolean mustStepBack;
     private boolean isTrying;
+    private boolean mayProbe;
     private boolean isProbing;
     private boolean isClientGone;
     private boolean hasJoined;
@@ -114,6 +115,7 @@ public final class BlockedCommand {
         this.numbers = LongStream.range(0, topics.size()).toArray();
         due.set(0, topics.size());
         filled.set(0, topics.size());
+        mayProbe = !isOfStreams();
     }
 
     public List<Topic> topics() {
@@ -150,8 +152,9 @@ public final class BlockedCommand {
         filled.clear();
     }
 
-    public boolean isProbing() {
-        return isProbing;
+    /** For a bucket in which a read may miss an element, or fail, where a pop would not. */
+    public void popWithoutProbes() {
+        mayProbe = false;
     }
 
     /** The key that has given an element to this command, or null. */
@@ -236,7 +239,7 @@ public final class BlockedCommand {
             return afterTries(nowMs);
         }
         boolean mayHaveElement = triesAllKeys ? !filled.isEmpty() : filled.get(index);
-        return mayHaveElement || isOfStreams() ? attempt(index) : probe(index);
+        return mayProbe && !mayHaveElement ? probe(index) : attempt(index);
     }
 
     /** Entries that one stream has given to a consumer are shown even if another stream fails. */
@@ -281,9 +284,7 @@ public final class BlockedCommand {
     /** After an error that will not pass, the pop runs, and reports its own. */
     private void onProbed(long nowMs, ClientReply reply) {
         isProbing = false;
-        if (reply instanceof ClientReply.Ran ran) {
-            onProbed(nowMs, ran.steps().getFirst());
-        } else if (reply instanceof Failed failed && PASSING.contains(failed.code())) {
+        if (reply instanceof Failed failed && PASSING.contains(failed.code())) {
             onFailure(nowMs, Failed.notApplied(failed.code(), failed.detail()));
         } else if (!(reply instanceof ClientReply.Answered it && it.answer().equals(Answer.integer(0)))) {
             due.set(present);

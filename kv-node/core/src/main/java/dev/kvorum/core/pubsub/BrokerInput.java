@@ -27,7 +27,11 @@ public sealed interface BrokerInput {
     /** The client subscribes to these topics, or joins the lines of these keys. */
     record Join(long client, List<Topic> topics) implements BrokerInput {}
 
-    /** @param served the key that has given an element to the client, and so may have another */
+    /**
+     * The client ends these subscriptions, or leaves these lines.
+     *
+     * @param served the key that has given an element to the client, and so may have another
+     */
     record Leave(long client, List<Topic> topics, @Nullable Topic served) implements BrokerInput {
         public Leave(long client, List<Topic> topics) {
             this(client, topics, null);

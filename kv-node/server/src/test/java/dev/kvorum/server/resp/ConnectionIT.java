@@ -257,6 +257,19 @@ class ConnectionIT extends RespTalk {
     }
 
     @Test
+    void aPopBehindAStalledWriteTakesNothingOnceItsWorkerHasGone() {
+        fixture.run(fixture.requests::hold);
+        socket.send("RPUSH q job\r\nBLPOP q 0\r\n");
+        fixture.waitUntilHeld(1);
+        fixture.on(() -> fixture.vertx.timer(50));
+        socket.endSending();
+        assertThat(ask(other, "PING") + ask(other, "PING")).isEqualTo("+PONG\r\n+PONG\r\n");
+        fixture.run(fixture.requests::release);
+
+        assertThat(socket.readAll()).isEqualTo(":1\r\n*-1\r\n");
+    }
+
+    @Test
     void aPopRunsAlthoughItsProbeIsRefused() {
         ask(other, "RPUSH q job");
         fixture.run(
@@ -265,15 +278,15 @@ class ConnectionIT extends RespTalk {
         assertThat(socket.send("BLPOP q 0\r\n").read(2)).isEqualTo("*2");
     }
 
-    @Test
-    void aProbeInAQuorumBucketGoesToTheHomeAndOnlyReads() {
-        assertThat(socket.send("KV.BUCKET orders\r\nBLPOP q 0.01\r\n").readThrough("*-1\r\n"))
-                .startsWith("+OK");
+    @ParameterizedTest
+    @CsvSource({"quorum, quorum, true", "one, all, true", "one, quorum, false", "all, one, false"})
+    void aQuorumBucketIsProbedOnlyIfAReadIsAsGoodAsAPop(String read, String write, boolean isProbed) {
+        assertThat(ask(socket, "KV.BUCKET orders") + ask(socket, "KV.LEVEL R " + read + " W " + write))
+                .isEqualTo("+OK\r\n+OK\r\n");
 
+        assertThat(ask(socket, "BLPOP q 0.01")).isEqualTo("*-1\r\n");
         assertThat(fixture.requests.last())
-                .matches(last -> last != null
-                        && last.operation().onlyReads()
-                        && !last.operation().isRead());
+                .matches(last -> last != null && last.operation().onlyReads() == isProbed);
     }
 
     @Test

@@ -57,10 +57,6 @@ public final class BlockingCall {
         return !isOver && command.hasJoined();
     }
 
-    boolean isProbing() {
-        return command.isProbing();
-    }
-
     boolean wasServed() {
         return command.servedKey() != null;
     }

@@ -71,7 +71,7 @@ public final class Connection {
     private boolean hasFailedUnanswered;
     private boolean isBrokenOff;
     private boolean mayStillSend;
-    private boolean hasLeftWhileWaiting;
+    private boolean isClientGone;
 
     public Connection(Shell shell, Input input, Output output, ClientMemory budget) {
         this.shell = shell;
@@ -169,7 +169,6 @@ public final class Connection {
     /** Bytes have arrived. Unless they are to be discarded, {@code append} is asked to add them to the input. */
     public void onBytes(Runnable append) {
         lastReadMs = shell.nowMs();
-        lastBytesMs = lastReadMs;
         if (!isOpen()) {
             mayStillSend = true;
             return;
@@ -192,16 +191,17 @@ public final class Connection {
         } else {
             turn();
         }
+        lastBytesMs = shell.nowMs();
     }
 
     /** The client has shut down its sending side. The commands that it has sent still run. */
     public void onHalfClosed() {
         isHalfClosed = true;
+        isClientGone = shell.nowMs() - lastBytesMs > PROMPT_SHUTDOWN_MS && !input.hasUndelivered();
         if (blocking != null) {
             blocking.onClientLeft();
-            if (shell.nowMs() - lastBytesMs > PROMPT_SHUTDOWN_MS && !input.hasUndelivered()) {
+            if (isClientGone) {
                 blocking.onClientGone();
-                hasLeftWhileWaiting = blocking.isProbing();
             }
         }
         if (isBlocked()) {
@@ -327,7 +327,7 @@ public final class Connection {
         } else if (shell.nowMs() >= busyUntilMs) {
             command.probeFirst();
         }
-        if (hasLeftWhileWaiting) {
+        if (isClientGone) {
             command.onClientGone();
         }
         blocking = new BlockingCall(shell, pipeline, command, client);

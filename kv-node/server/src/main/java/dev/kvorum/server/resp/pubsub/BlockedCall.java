@@ -11,7 +11,7 @@ import dev.kvorum.core.redis.Spec;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
@@ -29,7 +29,6 @@ import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.value.Options;
 import dev.kvorum.server.value.TransactionKeys;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Objects;
 
 /** The server's part of a {@link BlockingCall}: its permissions, its memory, and its place in the broker's lines. */
@@ -84,8 +83,21 @@ public final class BlockedCall implements BlockingCall.Client {
             if (bucket.crossSlot()) {
                 command.tryKeysTogether();
             }
+            Levels levels =
+                    options.request(bucket, whole.key(), whole.operation(), 0).levels();
+            int factor = Objects.requireNonNull(node.founded()).ring().factor();
+            if (!bucket.isLed() && !isReadLikePop(bucket, levels, factor)) {
+                command.popWithoutProbes();
+            }
             new BlockedCall(Subscriber.of(connection, node), bucket, spec, command).begin(words);
         });
+    }
+
+    /** Whether a read in a quorum bucket sees each acknowledged push, and needs no more replicas than a pop. */
+    private static boolean isReadLikePop(CurrentRing.Bucket bucket, Levels levels, int factor) {
+        return !bucket.settings().sloppy()
+                && levels.read() + levels.write() > factor
+                && levels.read() <= levels.write();
     }
 
     private void begin(Words words) {
@@ -106,12 +118,8 @@ public final class BlockedCall implements BlockingCall.Client {
             throw new CommandError(connection.admission().refusal(spec.name()));
         }
         Step step = connection.session().step(bucket, Objects.requireNonNull(Specs.named(words.name())), words);
-        // In a quorum bucket, a plain read may go to replicas that lack the element. A program goes to the home.
-        Operation operation = command.isProbing() && !bucket.isLed()
-                ? new Operation.Program(List.of(step), List.of(), Operation.Program.OnUnmet.GO_ON)
-                : step.operation();
         int timeoutMs = connection.loop().config().requestTimeoutMs();
-        return connection.choices().options().request(bucket, step.key(), operation, timeoutMs);
+        return connection.choices().options().request(bucket, step.key(), step.operation(), timeoutMs);
     }
 
     /** Only a command that has found its keys empty needs room among the topics. */
