@@ -214,8 +214,9 @@ class SoakE2E {
             assertThat(cluster.findNodes()).as("the running nodes").contains(survivor);
             noteBackupJobs();
             writePage("running");
-            Pause.of(REST);
+            // The sample stalls the node, which needs the rest to get its homes back before the next fault.
             recorder.sampleHeap(survivor);
+            Pause.of(REST);
         }
 
         private void judge(SoakFaults.Injected fault) {
