@@ -1,5 +1,6 @@
 package dev.kvorum.e2e.ground;
 
+import dev.kvorum.testkit.Pause;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,12 @@ public final class Grounds {
             ground.run("delete", "kvc/demo");
             ground.run("delete", "pvc,secret", "-l", "kvorum.dev/cluster=demo", "--wait=false");
             hasDemo = false;
+            // The next cluster gets the same addresses, and its nodes would exit while the ports are taken.
+            Pause.until(
+                    "the nodes of demo have stopped",
+                    Duration.ofMinutes(1),
+                    Duration.ofMillis(200),
+                    () -> ((StandInGround) ground).running("demo").isEmpty());
         }
         return ground;
     }
