@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
 final class Companions {
 
     private final Roster roster;
+    private final Own own;
     private final RandomGenerator random;
     private final ProbeOrder probeOrder;
     private @Nullable NodeId lastDead;
 
-    Companions(Roster roster, RandomGenerator random) {
+    Companions(Roster roster, Own own, RandomGenerator random) {
         this.roster = roster;
+        this.own = own;
         this.random = random;
         probeOrder = new ProbeOrder(random);
     }
@@ -49,6 +51,27 @@ final class Companions {
             picked.add(candidates.remove(random.nextInt(candidates.size())));
         }
         return picked;
+    }
+
+    /**
+     * Chooses the members to ask for indirect pings. One is in a third zone if possible, because no other reaches the
+     * target while its zone and this node's are cut off from each other.
+     */
+    List<Peer> relaysTo(Peer target, int most) {
+        List<Peer> relays = pick(most, target.id);
+        if (!relays.isEmpty() && relays.stream().noneMatch(relay -> isBridge(relay, target))) {
+            List<Peer> bridges =
+                    roster.all().stream().filter(peer -> isBridge(peer, target)).toList();
+            if (!bridges.isEmpty()) {
+                relays.set(0, bridges.get(random.nextInt(bridges.size())));
+            }
+        }
+        return relays;
+    }
+
+    private boolean isBridge(Peer peer, Peer target) {
+        String zone = peer.profile.zone();
+        return peer.state == MemberState.ALIVE && !zone.equals(own.zone()) && !zone.equals(target.profile.zone());
     }
 
     /**

@@ -70,7 +70,7 @@ public final class Membership implements Machine<MembershipInput, MembershipEffe
         own = new Own(node);
         roster = new Roster(config, own.id, gossip);
         courier = new Courier(config, own, roster, gossip);
-        companions = new Companions(roster, random);
+        companions = new Companions(roster, own, random);
         Sequences sequences = new Sequences(random);
         relays = new Relays(config, roster, courier, sequences);
         prober = new Prober(config, roster, courier, sequences, companions);

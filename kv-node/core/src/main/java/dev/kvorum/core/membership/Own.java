@@ -76,4 +76,8 @@ final class Own {
         state = MemberState.LEFT;
         sinceMs = nowMs;
     }
+
+    String zone() {
+        return profile.zone();
+    }
 }

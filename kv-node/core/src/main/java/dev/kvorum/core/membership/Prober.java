@@ -114,7 +114,7 @@ final class Prober {
         if (target == null) {
             return;
         }
-        for (Peer relay : companions.pick(config.probing().indirectProbes(), current.target)) {
+        for (Peer relay : companions.relaysTo(target, config.probing().indirectProbes())) {
             current.ask(relay.id);
             courier.send(relay.seed(), Transport.UDP, new PingRequest(current.sequence, current.target), out);
         }
