@@ -325,6 +325,7 @@ public final class Leaders implements Leading {
             case Started news -> {
                 endIfBelow(here.ring().shardOf(news.slots().first()), news.term());
                 handovers.onStarted(news, here.audience);
+                promises.onStarted(from, news);
             }
         }
     }

@@ -109,11 +109,11 @@ final class Forwards {
     }
 
     /**
-     * Forwards a write to {@code guide}, a replica that relays it to the shard's home, which this node cannot reach.
+     * Forwards a write to a replica that relays it to the shard's home, which this node cannot reach.
      */
-    void startOver(ClientOperation write, NodeId guide) {
+    void startOver(ClientOperation write, NodeId relay) {
         here.trace(Event.FORWARDED, write.shard);
-        var way = new Way(guide, 0, Detour.ALLOWED);
+        var way = new Way(relay, 0, Detour.ALLOWED);
         begin(new ForwardOperation(write.id, write.origin, write.request, write.shard, write.deadlineMs, way));
     }
 

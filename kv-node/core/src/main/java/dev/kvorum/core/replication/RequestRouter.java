@@ -185,19 +185,20 @@ final class RequestRouter {
 
     /**
      * Lets a write wait until the replicas back this node as the shard's home. If a replica has named another home that
-     * this node cannot reach, the write is relayed through that replica instead.
+     * this node cannot reach, the write is relayed through that replica instead. A node that has forwarded the write
+     * is sent to that replica, because it is probably cut off from the home too.
      */
     private void waitForHome(ClientOperation write) {
         Claim claim = here.homes.claim(write.shard);
-        Claim.Guide guide = claim == null ? null : claim.guide;
-        // The guide may be from an earlier claim, and be the very node whose failure has made this one the home.
-        if (guide != null
-                && !here.view().isLive(guide.home())
-                && here.view().isLive(guide.node())
-                && write.origin instanceof Origin.Door) {
-            forwards.startOver(write, guide.node());
-        } else {
+        NodeId relay = claim == null ? null : claim.relay(here.table().row(write.shard), here.view());
+        // A write that is being relayed already could go round in a circle.
+        boolean isRelayed = write.origin instanceof Origin.Peer peer && peer.detour() == Detour.ALLOWED;
+        if (relay == null || isRelayed) {
             admission.hold(write.origin, write.request, write.deadlineMs);
+        } else if (write.origin instanceof Origin.Peer) {
+            goToHome(write.origin, write.request, write.shard, write.deadlineMs, relay);
+        } else {
+            forwards.startOver(write, relay);
         }
     }
 

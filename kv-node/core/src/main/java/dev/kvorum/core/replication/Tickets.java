@@ -212,7 +212,7 @@ final class Tickets {
         Claim claim = here.homes.claim(shard);
         if (here.self.equals(next)) {
             // The other replicas may back a home that this node cannot reach.
-            next = claim == null || claim.guide == null ? null : claim.guide.node();
+            next = claim == null ? null : claim.relay(here.table().row(shard), here.view());
         }
         if (next != null && !next.equals(inquiry.asker())) {
             here.send(next, inquiry);

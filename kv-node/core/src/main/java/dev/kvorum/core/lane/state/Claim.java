@@ -52,11 +52,8 @@ public final class Claim {
     /** Whether a replica that can be reached does not back this node yet. */
     public boolean awaitsBackers;
 
-    /** The last reply in which a replica named another node as the shard's home; null if there is none. */
-    public @Nullable Guide guide;
-
-    /** A replica, {@code node}, that has named {@code home} as the shard's home and can relay writes to it. */
-    public record Guide(NodeId node, NodeId home) {}
+    /** The replicas that have rejected this claim, each with the home that it has named instead. */
+    final TreeMap<NodeId, NodeId> namedHomes = new TreeMap<>();
 
     private long stageEpoch;
 
@@ -91,9 +88,27 @@ public final class Claim {
         return backers.getOrDefault(replica, Long.MAX_VALUE) <= takeOver;
     }
 
+    /**
+     * A live replica that has named a home which this node cannot reach; null if there is none. Complete replicas come
+     * first, because other nodes forward requests only to those.
+     */
+    public @Nullable NodeId relay(Row row, LiveView view) {
+        NodeId relay = null;
+        for (NodeId replica : row.replicas()) {
+            NodeId home = namedHomes.get(replica);
+            if (home != null
+                    && !view.isLive(home)
+                    && view.isLive(replica)
+                    && (relay == null || !row.isComplete(relay))) {
+                relay = replica;
+            }
+        }
+        return relay;
+    }
+
     void add(NodeId backer, long takeOver) {
         backers.putIfAbsent(backer, takeOver);
-        guide = guide != null && guide.node.equals(backer) ? null : guide;
+        namedHomes.remove(backer);
     }
 
     /** Called when the given replica no longer backs this node. */
@@ -120,7 +135,7 @@ public final class Claim {
     void forget(NodeId node) {
         lose(node);
         askedMs.remove(node);
-        guide = guide != null && guide.node.equals(node) ? null : guide;
+        namedHomes.remove(node);
     }
 
     /**

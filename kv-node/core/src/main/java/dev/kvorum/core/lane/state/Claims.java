@@ -249,7 +249,7 @@ public final class Claims {
             Claim claim = here.homes.claim(shard);
             if (claim != null && claim.id == message.id()) {
                 claim.lose(from);
-                claim.guide = new Claim.Guide(from, message.home());
+                claim.namedHomes.put(from, message.home());
                 reopen(claim);
                 stopWithoutMajority(claim);
             } else if (claim != null) {

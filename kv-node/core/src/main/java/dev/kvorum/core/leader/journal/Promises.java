@@ -12,6 +12,7 @@ import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.LeaderMessage.Started;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.PartialRound;
 import dev.kvorum.core.lane.ReplicationEffect;
@@ -44,6 +45,8 @@ public final class Promises {
 
     private record Answer(NodeId to, LeaderMessage message) {}
 
+    private record Candidate(NodeId node, long actor) {}
+
     private record Writing(Shard shard, KeptJournal.Write write, Answer answer, List<Shard> halves) {}
 
     private static final class Shard {
@@ -56,6 +59,13 @@ public final class Promises {
 
         /** When the journal may go to the same candidate again. */
         long promisesAgainAtMs;
+
+        /** The process that has got the last promise. */
+        @Nullable
+        Candidate candidate;
+
+        @Nullable
+        Candidate formerCandidate;
 
         Shard(KeptJournal kept) {
             this.kept = kept;
@@ -119,6 +129,11 @@ public final class Promises {
             // The candidate asks again because a large journal takes long. Further copies would fill its heap.
             return;
         }
+        var candidate = new Candidate(from, prepare.term().actor());
+        if (!candidate.equals(shard.candidate)) {
+            shard.formerCandidate = shard.candidate;
+            shard.candidate = candidate;
+        }
         shard.kept.raise(prepare.term(), Journal.NONE);
         Journal journal = shard.kept.journal();
         if (prepare.term().isAfter(journal.term())) {
@@ -127,6 +142,22 @@ public final class Promises {
         shard.promisesAgainAtMs = here.nowMs() + Retry.carryingMs(journal.sizeBytes());
         var promised = new Promised(prepare.id(), number, prepare.term(), journal, here.horizons.leastHlc(number));
         answerWhenSynced(shard, new Answer(from, promised));
+    }
+
+    /** Passes a new leader's news on to its predecessor, which it may be unable to reach (rule 14). */
+    public void onStarted(NodeId from, Started news) {
+        Shard shard = byShard.get(here.ring().shardOf(news.slots().first()));
+        if (shard == null
+                || from.equals(here.self)
+                || !new Candidate(from, news.term().actor()).equals(shard.candidate)) {
+            return;
+        }
+        Candidate former = shard.formerCandidate;
+        if (former != null
+                && former.actor == news.adopted().actor()
+                && here.view().isLive(former.node)) {
+            here.send(former.node, news);
+        }
     }
 
     public void onPropose(NodeId from, Propose propose) {
