@@ -105,6 +105,10 @@ public final class Consensus implements Machine<ConsensusInput, ConsensusEffect>
         return own.commit();
     }
 
+    public ReplicaId id() {
+        return own.id;
+    }
+
     public long appliedIndex() {
         return applying.applied();
     }

@@ -62,6 +62,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
 
     private final Consensus log;
     private final Authority authority;
+    private final PartialPartition partition;
     private final ArrayDeque<ConsensusInput> toLog = new ArrayDeque<>();
     private final ArrayDeque<AuthorityInput> toAuthority = new ArrayDeque<>();
     private final Map<Long, Write> writes = new LinkedHashMap<>();
@@ -73,6 +74,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     private int rollCallTicksLeft;
     private long lastChange;
     private long lastOpId;
+    private long lastTickMs;
     private long nextTickMs;
     private long toldApplied;
     private Consumer<? super AuthorityGroupEffect> out = effect -> {};
@@ -97,6 +99,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     public AuthorityGroup(Consensus log, Authority authority) {
         this.log = log;
         this.authority = authority;
+        this.partition = new PartialPartition(log.id().node(), log::heardMs);
     }
 
     /**
@@ -155,7 +158,11 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
                 toAuthority.add(new AuthorityInput.Rebuilt(shard, epoch));
             case AuthorityGroupInput.BackgroundShare(int perMille) ->
                 toAuthority.add(new AuthorityInput.BackgroundShare(perMille));
-            case MembersChanged(var members) -> toAuthority.add(members);
+            case MembersChanged(var members) -> {
+                partition.onAlive(members.alive());
+                toAuthority.add(members);
+            }
+            case AuthorityGroupInput.SlowPeers(var nodes) -> partition.onSlow(nodes);
             case AuthorityGroupInput.Introduced(var nodes) -> toAuthority.add(nodes);
             case AuthorityGroupInput.HandOver(var successors) -> handOver(successors);
         }
@@ -163,13 +170,23 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     }
 
     private void onTick(long nowMs) {
+        lastTickMs = nowMs;
         toLog.add(new ConsensusInput.Tick());
         rollCallTicksLeft = Math.max(0, rollCallTicksLeft - 1);
         if (nowMs >= nextTickMs) {
             nextTickMs = nowMs + Authority.TICK_MS;
             toAuthority.add(new AuthorityInput.Tick());
+            handOverIfPartitioned(nowMs);
         }
         goOnChanging();
+    }
+
+    private void handOverIfPartitioned(long nowMs) {
+        var due = log.role() == Role.LEADER ? partition.due(nowMs, log.configuration(), authority.state()) : null;
+        if (due != null) {
+            out.accept(due);
+            handOverTo(due.successor());
+        }
     }
 
     private void handOver(Collection<NodeId> successors) {
@@ -177,8 +194,12 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
             log.configuration().voters().stream()
                     .filter(voter -> successors.contains(voter.node()))
                     .max(Comparator.comparingLong(log::heardMs))
-                    .ifPresent(voter -> toLog.add(new ConsensusInput.HandOver(2 * ++lastChange + 1, voter)));
+                    .ifPresent(this::handOverTo);
         }
+    }
+
+    private void handOverTo(ReplicaId voter) {
+        toLog.add(new ConsensusInput.HandOver(2 * ++lastChange + 1, voter));
     }
 
     private void onStored(long opId) {
@@ -241,6 +262,7 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
     }
 
     private void onLeader(ConsensusEffect.LeaderChanged changed) {
+        partition.onLeaderChanged();
         mustChange = false;
         changing = false;
         rollCallTicksLeft = 0;
@@ -380,6 +402,14 @@ public final class AuthorityGroup implements Machine<AuthorityGroupInput, Author
         if (wanted == null || next == null) {
             mustChange = false;
             return;
+        }
+        if (next instanceof ConfigurationChange.Remove && next.id().equals(log.id())) {
+            var successor =
+                    partition.successorInOwnZone(lastTickMs, MemberSteps.replicas(wanted.voters()), authority.state());
+            if (successor != null) {
+                handOverTo(successor);
+                return;
+            }
         }
         boolean needsRollCall = next instanceof ConfigurationChange.Promote
                 || (next instanceof ConfigurationChange.Remove

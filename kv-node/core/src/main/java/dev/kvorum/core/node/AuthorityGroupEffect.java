@@ -3,7 +3,10 @@ package dev.kvorum.core.node;
 import dev.kvorum.core.authority.AuthorityEffect;
 import dev.kvorum.core.consensus.ConsensusTrace;
 import dev.kvorum.core.consensus.Role;
+import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.consensus.packet.ConsensusPacket;
+import dev.kvorum.core.ring.NodeId;
+import java.util.List;
 
 /** The effects of {@link AuthorityGroup}: I/O that the shell must perform, and events. */
 public sealed interface AuthorityGroupEffect {
@@ -28,6 +31,9 @@ public sealed interface AuthorityGroupEffect {
 
     /** This node's Raft role has changed, or it has learned of another leader. Used for metrics and status. */
     record RoleChanged(Role role, long term) implements AuthorityGroupEffect {}
+
+    /** This leader hands over, because it cannot reach these nodes although they are alive. Used for the log. */
+    record HandsOver(ReplicaId successor, List<NodeId> unreachable) implements AuthorityGroupEffect {}
 
     /**
      * This node's copy of the Raft log is damaged or lost. The node must begin a new volume, and rejoin the group as a

@@ -46,6 +46,9 @@ public sealed interface AuthorityGroupInput {
      */
     record Introduced(AuthorityInput.Introduced nodes) implements AuthorityGroupInput {}
 
+    /** These other nodes have recently told this one that they have stepped back. */
+    record SlowPeers(SortedSet<NodeId> nodes) implements AuthorityGroupInput {}
+
     /** This node has stepped back. If it leads, it hands over to a voter among these nodes. */
     record HandOver(SortedSet<NodeId> successors) implements AuthorityGroupInput {}
 }

@@ -9,6 +9,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.consensus.log.Damage;
@@ -224,6 +225,11 @@ final class AuthorityShell implements CommitListener {
             case AuthorityGroupEffect.Decided(AuthorityEffect decided) -> perform(decided);
             case AuthorityGroupEffect.RoleChanged(Role now, long term) -> onRole(now, term);
             case AuthorityGroupEffect.LogLost(String what) -> node.step(new EnrolmentInput.Forgotten(what));
+            case AuthorityGroupEffect.HandsOver(var successor, var unreachable) ->
+                LOG.warn(
+                        "cannot reach {}, although other nodes can: asking {} to lead the metadata group (authority)",
+                        unreachable.stream().map(this::nameOf).toList(),
+                        nameOf(successor.node()));
             case AuthorityGroupEffect.LogTrace(var event) -> LOG.debug("{}", event);
         }
     }
@@ -248,6 +254,11 @@ final class AuthorityShell implements CommitListener {
         if (now == Role.LEADER) {
             node.step(new EnrolmentInput.Leads(authority().durable().state()));
         }
+    }
+
+    private String nameOf(NodeId id) {
+        NodeEntry entry = authority().state().node(id);
+        return entry == null ? id.shortName() : entry.node().name();
     }
 
     private void perform(AuthorityEffect effect) {

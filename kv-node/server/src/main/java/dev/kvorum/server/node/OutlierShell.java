@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,6 +149,9 @@ final class OutlierShell {
     private void show(Slowness next, Figures figures) {
         Slowness former = slowness;
         slowness = next;
+        node.ownCluster()
+                .tellAuthority(new AuthorityGroupInput.SlowPeers(
+                        new TreeSet<>(next.peers().keySet())));
         if (next.stage() == former.stage()) {
             return;
         }

@@ -292,6 +292,7 @@ public final class AuthorityShell {
             case AuthorityGroupEffect.Decided(AuthorityEffect decided) -> perform(decided);
             case AuthorityGroupEffect.RoleChanged(Role role, long term) -> onRole(role, term);
             case AuthorityGroupEffect.LogLost(String what) -> hear(new EnrolmentInput.Forgotten(what));
+            case AuthorityGroupEffect.HandsOver due -> host.tell(due::toString);
             case AuthorityGroupEffect.LogTrace _ -> {}
         }
     }

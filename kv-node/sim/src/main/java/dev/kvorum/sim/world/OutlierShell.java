@@ -8,6 +8,7 @@ import dev.kvorum.core.node.outlier.OutlierInput;
 import dev.kvorum.core.node.outlier.OutlierPacket;
 import dev.kvorum.core.node.outlier.Slowness;
 import java.util.Objects;
+import java.util.TreeSet;
 
 /** Runs the {@link OutlierDetector} of one simulated process. */
 final class OutlierShell {
@@ -72,6 +73,9 @@ final class OutlierShell {
             case OutlierEffect.DismissClients() -> {}
             case OutlierEffect.Shows shows -> {
                 slowness = shows.slowness();
+                node.authority()
+                        .step(new AuthorityGroupInput.SlowPeers(
+                                new TreeSet<>(slowness.peers().keySet())));
                 world.tell(node, shows::toString);
             }
         }

@@ -248,7 +248,8 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
             testedDiskMs = nowMs;
             out.accept(new OutlierEffect.TestDisk());
         }
-        if (stage != Stage.NONE && nowMs >= handsOverAtMs) {
+        // A node that has recovered may be the only voter that reaches all others.
+        if (stage != Stage.NONE && stage != Stage.RECOVERING && nowMs >= handsOverAtMs) {
             handsOverAtMs = nowMs + HAND_OVER_EVERY_MS;
             out.accept(new OutlierEffect.HandOver(peers.those(Peer::isWell)));
         }

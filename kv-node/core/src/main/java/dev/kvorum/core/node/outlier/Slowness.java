@@ -14,7 +14,7 @@ public record Slowness(Stage stage, @Nullable Symptom cause, SortedMap<NodeId, S
 
     public static final Slowness NONE = new Slowness(Stage.NONE, null, Collections.emptySortedMap());
 
-    /** In all stages but the first, the node leaves its homes and the authority's leadership to others. */
+    /** In all stages but the first, the node leaves its homes to others. */
     public enum Stage {
         NONE,
         /** It still serves its own clients. */
