@@ -182,8 +182,7 @@ final class SoakFaults {
             case KILL_OPERATOR -> killOperator();
             case PAUSE -> pause(all.get(random.nextInt(all.size())), time);
             case ISOLATION -> new Effect(separate(first, in(all, zones.subList(1, 3)), time), first);
-            case PARTITION ->
-                new Effect(separate(first, in(all, zones.subList(1, 2)), time), in(all, zones.subList(0, 2)));
+            case PARTITION -> new Effect(separate(first, in(all, zones.subList(1, 2)), OUTAGE), List.of());
             case FULL_DISK -> fill(first.getFirst(), random.nextInt(3) * 60L, time.plusSeconds(10));
             case ROLLING_RESTART -> new Effect(restartInTurn(mortal), all);
             case DNS_OUTAGE -> removeNames();

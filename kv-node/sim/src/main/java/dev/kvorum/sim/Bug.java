@@ -8,6 +8,7 @@ import dev.kvorum.sim.group.GroupRun;
 import dev.kvorum.sim.group.GroupShellFlaw;
 import dev.kvorum.sim.plant.Mutant;
 import dev.kvorum.sim.plant.Patch;
+import dev.kvorum.sim.slow.BridgeRun;
 import dev.kvorum.sim.slow.SlowRun;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.Healing;
@@ -185,6 +186,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             case TRANSACTIONS, CONNECTIONS -> new SeedRun(seed, scenario, flaws, trail);
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case SLOW -> new SlowRun(seed, trail);
+            case BRIDGE -> new BridgeRun(seed, trail);
             case CALM, CRASH, RESTART, COLD, PARTITION, PAUSE, DISK, CLOCK, FENCING, SWARM, BACKUP, FAILOVER ->
                 new SeedRun(seed, scenario, flaws, trail);
             case ROWS, MOVES, REPAIR, HINTS, RING, SCALE, TAKEOVER, QUIET, FULL, SCAN, DISCARD, LEADER, QUEUE, CACHE ->

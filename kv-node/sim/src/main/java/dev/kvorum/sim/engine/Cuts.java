@@ -69,6 +69,11 @@ public final class Cuts {
         forAWhile(ways, 10_000);
     }
 
+    /** Cuts all links between the two sides until {@link #healAll}. */
+    public void separate(List<Integer> oneSide, List<Integer> otherSide) {
+        oneSide.forEach(one -> otherSide.forEach(other -> cut(List.of(new Way(one, other), new Way(other, one)))));
+    }
+
     public void clog(int node) {
         int other = dice.below(nodes);
         forAWhile(List.of(new Way(node, other), new Way(other, node)), dice.of(100, 600, 3_000));

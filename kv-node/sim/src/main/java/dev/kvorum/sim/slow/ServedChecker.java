@@ -2,7 +2,9 @@ package dev.kvorum.sim.slow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
@@ -16,6 +18,9 @@ import java.util.List;
  * healthy, none of its requests may fail, and nine in ten must be quick (S1).
  */
 final class ServedChecker {
+
+    /** How long a fault may disturb healthy nodes. */
+    static final int NOTICED_MS = 10_000;
 
     private static final long EVERY_US = 50_000;
     private static final long QUICK_US = 50_000;
@@ -40,19 +45,37 @@ final class ServedChecker {
 
     void begin() {
         Node node = dice.pick(world.nodes());
-        var key = new Key(dice.below(2), ("key-" + dice.below(KEYS)).getBytes(UTF_8));
-        Operation operation = dice.chance(500) ? new Operation.Read() : new Operation.Append(new byte[8]);
+        ClientRequest request = draw();
+        int shard = world.founding().shardOf(request.key().slot());
         boolean isJudged = healthy.contains(node);
         long sentUs = world.schedule().nowUs();
         judged += isJudged ? 1 : 0;
-        node.submit(new LeaderRequests(key, world.settings().factor(), TIMEOUT_MS).of(key, operation), reply -> {
+        node.submit(request, reply -> {
             boolean isServed = reply != null && reply.failure() == null;
             Violation.unless(
-                    isServed || !isJudged || !healthy.contains(node), "S1: the healthy %s answers %s", node, reply);
+                    isServed || !isJudged || !healthy.contains(node),
+                    "S1: the healthy %s answers %s for shard %d",
+                    node,
+                    reply,
+                    shard);
             served += isServed ? 1 : 0;
             quick += isJudged && isServed && world.schedule().nowUs() - sentUs <= QUICK_US ? 1 : 0;
         });
         world.schedule().after(EVERY_US, this::begin);
+    }
+
+    private ClientRequest draw() {
+        var key = new Key(dice.below(2), anyKey().getBytes(UTF_8));
+        var requests = new LeaderRequests(key, world.settings().factor(), TIMEOUT_MS);
+        if (world.isCrossSlot() && world.isLed(key) && dice.chance(200)) {
+            return requests.of(
+                    List.of(Words.of("APPEND", anyKey(), "a"), Words.of("APPEND", anyKey(), "b")), List.of());
+        }
+        return requests.of(key, dice.chance(500) ? new Operation.Read() : new Operation.Append(new byte[8]));
+    }
+
+    private String anyKey() {
+        return "key-" + dice.below(KEYS);
     }
 
     /** Judges the requests that these nodes get while {@code phase} runs. */

@@ -1,12 +1,11 @@
 package dev.kvorum.sim.slow;
 
-import dev.kvorum.core.lane.RepairLimits;
+import static dev.kvorum.sim.slow.ServedChecker.NOTICED_MS;
+
 import dev.kvorum.core.node.outlier.OutlierDetector;
 import dev.kvorum.core.node.outlier.Slowness.Stage;
 import dev.kvorum.core.ring.Feature;
-import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
@@ -23,7 +22,6 @@ import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +34,6 @@ public final class SlowRun implements Course, Witness {
 
     private static final int SHARDS = 16;
     private static final int LOOK_MS = 100;
-    private static final int NOTICED_MS = 10_000;
     private static final int MAX_MOVES = 4;
 
     private final World world;
@@ -52,8 +49,14 @@ public final class SlowRun implements Course, Witness {
         Luck luck = Luck.of(seed);
         this.seed = seed;
         this.dice = luck.chaos();
-        var settings = new WorldSettings(
-                dice.of(3, 3, 6),
+        this.world = new World(inThreeZones(dice.of(3, 3, 6)), Healing.standard(), luck, trail, this);
+        this.clients = new ServedChecker(world, luck.load());
+        this.fault = Slowdown.draw(dice);
+    }
+
+    static WorldSettings inThreeZones(int nodes) {
+        return new WorldSettings(
+                nodes,
                 3,
                 3,
                 2,
@@ -66,17 +69,6 @@ public final class SlowRun implements Course, Witness {
                 new DiskSettings(1_000, 3_000, 100, 16),
                 new WorldSettings.Clocks(20, 50),
                 WorldSettings.Flaws.NONE);
-        var healing = new Healing(
-                EnumSet.allOf(Feature.class),
-                RepairLimits.STANDARD,
-                false,
-                0,
-                0,
-                Healing.LeaderBucket.FOUNDED,
-                Feature.KNOWN_LEVEL);
-        this.world = new World(settings, healing, luck, trail, this);
-        this.clients = new ServedChecker(world, luck.load());
-        this.fault = Slowdown.draw(dice);
     }
 
     @Override
@@ -271,10 +263,4 @@ public final class SlowRun implements Course, Witness {
             moves[shard]++;
         }
     }
-
-    @Override
-    public void onRemove(Node node, Key key, KvObject object) {}
-
-    @Override
-    public void onRebuilt(Node node, int shard, long epoch) {}
 }

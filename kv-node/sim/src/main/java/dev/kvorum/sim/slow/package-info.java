@@ -1,4 +1,4 @@
-/** Nodes that are slow but alive, and checks that the healthy ones go on serving. */
+/** Nodes that are slow or partly cut off, and checks that the healthy ones go on serving. */
 @NullMarked
 package dev.kvorum.sim.slow;
 

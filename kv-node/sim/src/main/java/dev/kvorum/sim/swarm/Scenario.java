@@ -45,7 +45,8 @@ import java.util.Locale;
  * <p>{@link #CONNECTIONS} has the faults of {@link #QUEUE}, and clients that pipeline, read slowly and are killed.
  * Every 32nd seed of {@link #SWARM} runs it, unless a bug is planted.
  *
- * <p>In {@link #SLOW} nodes have slow disks, little CPU time or bad networks, and the healthy ones must serve.
+ * <p>In {@link #SLOW} nodes have slow disks, little CPU time or bad networks, and the healthy ones must serve. So
+ * they must in {@link #BRIDGE}, where a cluster is resized while two zones cannot reach each other.
  *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
@@ -80,13 +81,14 @@ public enum Scenario {
     TRANSACTIONS,
     CONNECTIONS,
     SLOW,
+    BRIDGE,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
 
     EnumSet<Fault> faults() {
         return switch (this) {
-            case CALM, FAILOVER, SLOW, CONSENSUS, ADVERSARY, AUTHORITY -> EnumSet.noneOf(Fault.class);
+            case CALM, FAILOVER, SLOW, BRIDGE, CONSENSUS, ADVERSARY, AUTHORITY -> EnumSet.noneOf(Fault.class);
             case CRASH -> EnumSet.of(Fault.KILL, Fault.POWER, Fault.TORN);
             case RESTART ->
                 EnumSet.of(Fault.KILL, Fault.DRAIN, Fault.KILL_ALL, Fault.POWER_ALL, Fault.TORN, Fault.SLOW_DISK);

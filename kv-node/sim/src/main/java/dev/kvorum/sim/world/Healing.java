@@ -60,6 +60,18 @@ public record Healing(
         this(features, limits, sloppy, streamsFrom, 0, LeaderBucket.NONE, Feature.LEADERS.level());
     }
 
+    /** All features with the limits of production, and a leader bucket. */
+    public static Healing standard() {
+        return new Healing(
+                EnumSet.allOf(Feature.class),
+                RepairLimits.STANDARD,
+                false,
+                0,
+                0,
+                LeaderBucket.FOUNDED,
+                Feature.KNOWN_LEVEL);
+    }
+
     public static Healing any(Dice dice) {
         return switch (dice.below(4)) {
             case 0 -> dice.chance(200) ? LEAST : hintsAlone(dice);

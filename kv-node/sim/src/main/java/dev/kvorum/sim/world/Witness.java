@@ -31,7 +31,7 @@ public interface Witness {
     default void onSynced(Node node, List<Note> journal) {}
 
     /** Called when a lane removes a key, which had this object. */
-    void onRemove(Node node, Key key, KvObject object);
+    default void onRemove(Node node, Key key, KvObject object) {}
 
     /** Called around each step of a lane that is not sure of the cluster's time, with the time that it goes by. */
     default void onUnsure(long clusterMs, long runsForMs) {}
@@ -46,7 +46,7 @@ public interface Witness {
      * Called when a node has copied a shard whose data it lacked, or deleted a shard that has moved away. {@code epoch}
      * is the shard's epoch under which the node did so.
      */
-    void onRebuilt(Node node, int shard, long epoch);
+    default void onRebuilt(Node node, int shard, long epoch) {}
 
     /** Called when a message has reached a lane, before the lane handles the message. */
     default void onReceived(Node node, int from, ReplicationMessage message) {}
