@@ -38,12 +38,14 @@ public final class Grounds {
             ground.run("delete", "kvc/demo");
             ground.run("delete", "pvc,secret", "-l", "kvorum.dev/cluster=demo", "--wait=false");
             hasDemo = false;
-            // The next cluster gets the same addresses, and its nodes would exit while the ports are taken.
-            Pause.until(
-                    "the nodes of demo have stopped",
-                    Duration.ofMinutes(1),
-                    Duration.ofMillis(200),
-                    () -> ((StandInGround) ground).running("demo").isEmpty());
+            if (ground instanceof StandInGround standIn) {
+                // The next cluster gets the same addresses, and its nodes would exit while the ports are taken.
+                Pause.until(
+                        "the nodes of demo have stopped",
+                        Duration.ofMinutes(1),
+                        Duration.ofMillis(200),
+                        () -> standIn.running("demo-").isEmpty());
+            }
         }
         return ground;
     }
