@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.ReplicationInput.Speed;
 import dev.kvorum.core.lane.ReplicationMessage.Detour;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.state.Claim;
+import dev.kvorum.core.lane.state.Claims;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
@@ -14,6 +15,8 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
+import java.util.Comparator;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,8 +80,22 @@ final class RequestRouter {
         if (holder.equals(here.self)) {
             read.start(leading);
         } else {
-            forwards.start(read.origin, read.request, read.shard, read.deadlineMs, holder);
+            boolean isDirect = here.links.serves(holder) || read.origin instanceof Origin.Peer;
+            forwards.start(
+                    read.origin,
+                    read.request,
+                    read.shard,
+                    read.deadlineMs,
+                    isDirect ? holder : relayTo(holder, read.shard));
         }
+    }
+
+    /** A live replica that may reach the node, preferably in a third zone. The node itself if there is none. */
+    private NodeId relayTo(NodeId node, int shard) {
+        return here.table().row(shard).voters().stream()
+                .filter(here.view()::isLive)
+                .max(Comparator.comparingInt(replica -> here.table().zones(List.of(here.self, replica, node))))
+                .orElse(node);
     }
 
     private void onLed(LedOperation led) {
@@ -191,15 +208,23 @@ final class RequestRouter {
     private void waitForHome(ClientOperation write) {
         Claim claim = here.homes.claim(write.shard);
         NodeId relay = claim == null ? null : claim.relay(here.table().row(write.shard), here.view());
-        // A write that is being relayed already could go round in a circle.
-        boolean isRelayed = write.origin instanceof Origin.Peer peer && peer.detour() == Detour.ALLOWED;
-        if (relay == null || isRelayed) {
-            admission.hold(write.origin, write.request, write.deadlineMs);
-        } else if (write.origin instanceof Origin.Peer) {
+        if (relay != null && write.origin instanceof Origin.Door) {
+            forwards.startOver(write, relay);
+        } else if (relay != null && mayRedirect(write)) {
             goToHome(write.origin, write.request, write.shard, write.deadlineMs, relay);
         } else {
-            forwards.startOver(write, relay);
+            admission.hold(write.origin, write.request, write.deadlineMs);
         }
+    }
+
+    /**
+     * A write that is being relayed already could go round in a circle. And if the home has just failed, the other
+     * replica may not have noticed yet, and would leave the write's outcome unknown.
+     */
+    private boolean mayRedirect(ClientOperation write) {
+        return write.origin instanceof Origin.Peer peer
+                && peer.detour() == Detour.NONE
+                && here.nowMs() - here.homes.sinceMs(write.shard) >= Claims.MAX_WAIT_MS / 2;
     }
 
     /**

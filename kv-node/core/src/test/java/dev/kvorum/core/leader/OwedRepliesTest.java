@@ -164,6 +164,17 @@ class OwedRepliesTest implements OwedReplies.Shell {
     }
 
     @Test
+    void listsAreFetchedThroughAReplicaIfTheirHolderIsCutOff() {
+        nodes.lost = sent -> sent.from() + sent.to() == 1;
+        nodes.run(3_000);
+        List<Answer.Streamed> answers = drain(9_000);
+        run(1_000);
+
+        assertThat(nodes.disks.getFirst().files).isNotEmpty();
+        assertThat(answers.stream().map(this::receive)).containsExactly(9_000L, 9_000L);
+    }
+
+    @Test
     void fullDiskIsTriedWithOnePartATick() {
         isDiskFull = true;
         List<Answer.Streamed> answers = drain(9_000);

@@ -227,7 +227,7 @@ final class AuthorityShell implements CommitListener {
             case AuthorityGroupEffect.LogLost(String what) -> node.step(new EnrolmentInput.Forgotten(what));
             case AuthorityGroupEffect.HandsOver(var successor, var unreachable) ->
                 LOG.warn(
-                        "cannot reach {}, although other nodes can: asking {} to lead the metadata group (authority)",
+                        "no answer from {}, which are alive: asking {} to lead the metadata group (authority)",
                         unreachable.stream().map(this::nameOf).toList(),
                         nameOf(successor.node()));
             case AuthorityGroupEffect.LogTrace(var event) -> LOG.debug("{}", event);

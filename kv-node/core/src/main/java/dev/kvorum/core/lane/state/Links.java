@@ -290,7 +290,7 @@ public final class Links {
     /**
      * Whether the given node is reachable and may still be working on writes. Includes a node that is shutting down.
      */
-    boolean serves(NodeId node) {
+    public boolean serves(NodeId node) {
         Peer peer = peer(node);
         return peer.open && !peer.silent && (isOpen(node) || peer.standing == Standing.DRAINING);
     }
