@@ -26,7 +26,7 @@ public record Account(User user, long revision, List<FormerPassword> former) {
         return new Account(
                 User.read(in),
                 in.getVar(),
-                Users.readList(in, each -> new FormerPassword(PasswordHash.read(each), each.getLong())));
+                in.getList(1, each -> new FormerPassword(PasswordHash.read(each), each.getLong())));
     }
 
     void write(WireWriter out) {

@@ -38,12 +38,11 @@ public final class Right {
     static Right read(WireReader in) {
         String bucket = in.getText();
         String prefix = in.getText();
-        return new Right(bucket, prefix, Users.readList(in, each -> each.getEnum(Access.values())));
+        return new Right(bucket, prefix, in.getList(1, each -> each.getEnum(Access.values())));
     }
 
     void write(WireWriter out) {
-        out.putText(bucket).putBytes(prefix).putVar(allowed.size());
-        allowed.forEach(out::putEnum);
+        out.putText(bucket).putBytes(prefix).putList(allowed, out::putEnum);
     }
 
     public String bucket() {

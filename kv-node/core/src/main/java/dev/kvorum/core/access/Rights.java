@@ -41,12 +41,11 @@ public record Rights(String defaultBucket, List<Right> onKeys, AdminRole admin, 
     }
 
     public static Rights read(WireReader in) {
-        return new Rights(in.getText(), Users.readList(in, Right::read), in.getEnum(AdminRole.values()), in.getInt());
+        return new Rights(in.getText(), in.getList(1, Right::read), in.getEnum(AdminRole.values()), in.getInt());
     }
 
     public void write(WireWriter out) {
-        out.putText(defaultBucket).putVar(onKeys.size());
-        onKeys.forEach(right -> right.write(out));
+        out.putText(defaultBucket).putList(onKeys, right -> right.write(out));
         out.putEnum(admin).putInt(requestsPerSecondPerNode);
     }
 

@@ -2,13 +2,11 @@ package dev.kvorum.core.access;
 
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** All users of a cluster. Immutable, and safe for any thread. Times are those of the cluster's clock. */
@@ -53,15 +51,7 @@ public final class Users {
     }
 
     public static Users read(WireReader in) {
-        return new Users(in.getText(), in.getVar(), readList(in, Account::read));
-    }
-
-    static <T> List<T> readList(WireReader in, Function<WireReader, T> element) {
-        List<T> elements = new ArrayList<>();
-        for (int left = in.getCount(1); left > 0; left--) {
-            elements.add(element.apply(in));
-        }
-        return elements;
+        return new Users(in.getText(), in.getVar(), in.getList(1, Account::read));
     }
 
     public byte[] encode() {

@@ -134,7 +134,6 @@ final class Log {
     }
 
     void describe(WireWriter out) {
-        out.putVar(base.index()).putVar(base.term()).putVar(entries.size());
-        entries.forEach(entry -> out.putVar(entry.term()).putInt(entry.checksum()));
+        out.putVar(base.index()).putVar(base.term()).putList(entries, entry -> out.putVar(entry.term()).putInt(entry.checksum()));
     }
 }

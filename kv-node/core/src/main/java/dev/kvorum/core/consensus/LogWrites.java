@@ -58,7 +58,6 @@ final class LogWrites {
     }
 
     void describe(long lastOp, WireWriter out) {
-        out.putVar(durable).putVar(pending.size());
-        pending.forEach(write -> out.putVar(lastOp - write.opId).putVar(write.throughIndex));
+        out.putVar(durable).putList(pending, write -> out.putVar(lastOp - write.opId).putVar(write.throughIndex));
     }
 }

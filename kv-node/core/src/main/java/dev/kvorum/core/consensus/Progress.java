@@ -82,8 +82,7 @@ final class Progress {
 
     void describe(WireWriter out) {
         id.write(out);
-        out.putVar(match).putVar(next).putByte(streams ? 1 : 0).putVar(round).putVar(unanswered.size());
-        unanswered.forEach(out::putVar);
+        out.putVar(match).putVar(next).putByte(streams ? 1 : 0).putVar(round).putList(unanswered, out::putVar);
         Transfer sent = transfer;
         out.putVar(sent == null ? 0 : 1 + sent.offset);
     }

@@ -135,8 +135,7 @@ final class RaftElection {
 
     void describe(WireWriter out) {
         if (own.role() == Role.PRE_CANDIDATE || own.role() == Role.CANDIDATE) {
-            out.putVar(granted.size());
-            granted.forEach(voter -> voter.write(out));
+            out.putList(granted, voter -> voter.write(out));
         }
     }
 }

@@ -92,11 +92,8 @@ final class ReadIndex {
     }
 
     void describe(WireWriter out) {
-        out.putVar(round).putVar(index).putVar(waiting.size());
-        waiting.forEach(out::putVar);
-        out.putVar(asking.size());
-        asking.forEach(out::putVar);
-        out.putVar(confirmed.size());
-        confirmed.forEach(read -> out.putVar(read.index).putVar(read.requestId));
+        out.putVar(round).putVar(index).putList(waiting, out::putVar);
+        out.putList(asking, out::putVar);
+        out.putList(confirmed, read -> out.putVar(read.index).putVar(read.requestId));
     }
 }

@@ -57,9 +57,8 @@ public record Journal(
                 Term.read(in),
                 in.getVar(),
                 in.getLong(),
-                RepairCodec.readList(
-                        in, Integer.BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes()))),
-                RepairCodec.readList(in, Long.BYTES, () -> new Ancestor(Term.read(in), in.getVar())),
+                in.getList(Integer.BYTES, _ -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes()))),
+                in.getList(Long.BYTES, _ -> new Ancestor(Term.read(in), in.getVar())),
                 List.of(),
                 List.of());
     }
@@ -71,12 +70,12 @@ public record Journal(
     }
 
     Journal readSenders(WireReader in) {
-        List<Sender> read = RepairCodec.readList(in, Long.BYTES, () -> readSender(in));
+        List<Sender> read = in.getList(Long.BYTES, _ -> readSender(in));
         return new Journal(term, round, time, objects, ancestors, read, patches);
     }
 
     Journal readPatches(WireReader in) {
-        List<Patch> read = RepairCodec.readList(in, Long.BYTES, () -> Patch.read(in));
+        List<Patch> read = in.getList(Long.BYTES, Patch::read);
         return new Journal(term, round, time, objects, ancestors, senders, read);
     }
 
@@ -85,7 +84,7 @@ public record Journal(
                 in.getLong(),
                 (int) in.getVar(),
                 in.getVar(),
-                RepairCodec.readList(in, Long.BYTES, () -> new Completion(in.getLong(), in.getBytes())));
+                in.getList(Long.BYTES, _ -> new Completion(in.getLong(), in.getBytes())));
     }
 
     /** Writes the senders and the patches. An empty list at the end is left out, so that older builds can read it. */
@@ -101,8 +100,7 @@ public record Journal(
             }
         }
         if (!patches.isEmpty()) {
-            out.putVar(patches.size());
-            patches.forEach(patch -> patch.write(out));
+            out.putList(patches, patch -> patch.write(out));
         }
         return out;
     }

@@ -111,7 +111,7 @@ final class LeaderCodec {
                 new Verdict(id, NodeId.read(in), Term.read(in), in.getByte() == 0 ? null : RequestCodec.readReply(in));
             case RELEASE -> new Release(id, in.getLong(), SlotRange.read(in));
             case RELEASE_WITH_OPEN ->
-                new Release(id, in.getLong(), SlotRange.read(in), RepairCodec.readList(in, 1, () -> id - in.getVar()));
+                new Release(id, in.getLong(), SlotRange.read(in), in.getList(1, _ -> id - in.getVar()));
             case ACCEPTED -> new Accepted(id, in.getShort(), Term.read(in), in.getVar());
             case OUTBID -> new Outbid(id, in.getShort(), Term.read(in));
             case CONFIRM -> new Confirm(id, readTerms(in));
@@ -148,8 +148,7 @@ final class LeaderCodec {
         out.putByte(release.open().isEmpty() ? RELEASE : RELEASE_WITH_OPEN);
         release.slots().write(out.putLong(release.id()).putLong(release.session()));
         if (!release.open().isEmpty()) {
-            out.putVar(release.open().size());
-            release.open().forEach(number -> out.putVar(release.id() - number));
+            out.putList(release.open(), number -> out.putVar(release.id() - number));
         }
     }
 
@@ -183,11 +182,10 @@ final class LeaderCodec {
     }
 
     private static void writeTerms(List<ShardTerm> terms, WireWriter out) {
-        out.putVar(terms.size());
-        terms.forEach(one -> one.term().write(out.putShort(one.shard())));
+        out.putList(terms, one -> one.term().write(out.putShort(one.shard())));
     }
 
     private static List<ShardTerm> readTerms(WireReader in) {
-        return RepairCodec.readList(in, Long.BYTES, () -> new ShardTerm(in.getShort(), Term.read(in)));
+        return in.getList(Long.BYTES, _ -> new ShardTerm(in.getShort(), Term.read(in)));
     }
 }

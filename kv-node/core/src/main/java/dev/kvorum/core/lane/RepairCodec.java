@@ -17,9 +17,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The part of {@link ReplicationCodec} for messages that copy and compare shards. */
@@ -59,10 +57,7 @@ final class RepairCodec {
 
     static void write(Comparing message, WireWriter out) {
         switch (message) {
-            case HashRequest(long id, List<SlotRange> ranges) -> {
-                out.putByte(HASH_REQUEST).putLong(id).putVar(ranges.size());
-                ranges.forEach(range -> range.write(out));
-            }
+            case HashRequest(long id, List<SlotRange> ranges) -> out.putByte(HASH_REQUEST).putLong(id).putList(ranges, range -> range.write(out));
             case HashAnswer(long id, List<Long> hashes) ->
                 writeHashes(hashes, out.putByte(HASH_ANSWER).putLong(id));
             case CopyHashRequest(long id, long epoch, SlotRange slots) ->
@@ -100,7 +95,7 @@ final class RepairCodec {
                 End end = in.getEnum(End.values());
                 yield new PageAnswer(id, shard, readObjects(in), end);
             }
-            case HASH_REQUEST -> new HashRequest(id, readList(in, RANGE_BYTES, () -> SlotRange.read(in)));
+            case HASH_REQUEST -> new HashRequest(id, in.getList(RANGE_BYTES, SlotRange::read));
             case HASH_ANSWER -> new HashAnswer(id, readHashes(in));
             case COPY_HASH_REQUEST -> new CopyHashRequest(id, in.getVar(), SlotRange.read(in));
             case COPY_HASH_ANSWER -> new CopyHashAnswer(id, readHashes(in), in.getVar());
@@ -124,12 +119,11 @@ final class RepairCodec {
     }
 
     private static void writeHashes(List<Long> hashes, WireWriter out) {
-        out.putVar(hashes.size());
-        hashes.forEach(out::putLong);
+        out.putList(hashes, out::putLong);
     }
 
     private static List<Long> readHashes(WireReader in) {
-        return readList(in, Long.BYTES, in::getLong);
+        return in.getList(Long.BYTES, WireReader::getLong);
     }
 
     static void writeObjects(List<StoredObject> objects, WireWriter out) {
@@ -141,15 +135,6 @@ final class RepairCodec {
     }
 
     static List<StoredObject> readObjects(WireReader in) {
-        return readList(in, LEAST_STORED_BYTES, () -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes())));
-    }
-
-    static <T> List<T> readList(WireReader in, int leastBytesEach, Supplier<T> next) {
-        int count = in.getCount(leastBytesEach);
-        List<T> list = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            list.add(next.get());
-        }
-        return list;
+        return in.getList(LEAST_STORED_BYTES, _ -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes())));
     }
 }

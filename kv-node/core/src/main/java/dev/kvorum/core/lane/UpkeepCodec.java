@@ -41,8 +41,7 @@ final class UpkeepCodec {
                 out.putByte(CACHE_NEWS).putLong(news.id()).putVar(news.bucket());
                 out.putVar(news.bytes())
                         .putVar(news.evictedKeys())
-                        .putVar(news.usedKeys().size());
-                news.usedKeys().forEach(out::putInt);
+                        .putList(news.usedKeys(), out::putInt);
             }
             case KeepHint hint -> {
                 hint.replica().write(out.putByte(KEEP_HINT).putLong(hint.id()));
@@ -85,7 +84,7 @@ final class UpkeepCodec {
                         (int) in.getVar(),
                         in.getVar(),
                         in.getVar(),
-                        RepairCodec.readList(in, Integer.BYTES, in::getInt));
+                        in.getList(Integer.BYTES, WireReader::getInt));
             case FOR_BROKER -> new ReplicationMessage.ForBroker(in.getBytes());
             case WatchCodec.KIND -> WatchCodec.read(id, in);
             default -> RepairCodec.read(kind, id, in);
@@ -101,6 +100,6 @@ final class UpkeepCodec {
     }
 
     private static List<DeadKey> readKeys(WireReader in) {
-        return RepairCodec.readList(in, Long.BYTES, () -> new DeadKey(Key.read(in), in.getLong()));
+        return in.getList(Long.BYTES, _ -> new DeadKey(Key.read(in), in.getLong()));
     }
 }

@@ -87,7 +87,7 @@ final class WatchCodec {
             case STATES ->
                 new States(
                         id,
-                        RepairCodec.readList(in, Long.BYTES, () -> readState(in)),
+                        in.getList(Long.BYTES, _ -> readState(in)),
                         RepairCodec.readKey(in),
                         in.getVar());
             case NO_STATES -> new NoStates(id);

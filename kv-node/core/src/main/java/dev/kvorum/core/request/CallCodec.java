@@ -6,9 +6,7 @@ import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The part of {@link RequestCodec} for Redis commands. Notices have no binary form: the home passes them on itself. */
@@ -24,8 +22,7 @@ final class CallCodec {
     static void write(Operation.Call call, @Nullable SharedTexts texts, WireWriter out) {
         ScriptWords script = texts != null && call.words().all() instanceof ScriptWords it ? it : null;
         (script == null ? call.words() : script.withSha()).write(out);
-        out.putVar(call.keys().size());
-        call.keys().forEach(key -> key.write(out));
+        out.putList(call.keys(), key -> key.write(out));
         out.putByte((call.onlyReads() ? ONLY_READS : 0)
                 | (call.libraries().isEmpty() ? 0 : HAS_LIBRARIES)
                 | (script == null ? 0 : SHARES_TEXT));
@@ -34,8 +31,7 @@ final class CallCodec {
         }
         for (List<byte[]> prefixes :
                 List.of(call.grant().readable(), call.grant().writable())) {
-            out.putVar(prefixes.size());
-            prefixes.forEach(out::putBytes);
+            out.putList(prefixes, out::putBytes);
         }
         if (!call.libraries().isEmpty()) {
             Library.writeAll(call.libraries(), out);
@@ -44,19 +40,11 @@ final class CallCodec {
 
     static Operation.Call read(WireReader in, SharedTexts texts) {
         Words words = Words.read(in);
-        List<Key> keys = List.copyOf(list(in, Key::read));
+        List<Key> keys = List.copyOf(in.getList(1, Key::read));
         int flags = in.getByte();
         words = (flags & SHARES_TEXT) == 0 ? words : texts.read(words, in);
-        var grant = new Grant(list(in, WireReader::getBytes), list(in, WireReader::getBytes)).shared();
+        var grant = new Grant(in.getList(1, WireReader::getBytes), in.getList(1, WireReader::getBytes)).shared();
         List<Library> libraries = (flags & HAS_LIBRARIES) == 0 ? List.of() : Library.readAll(in);
         return new Operation.Call(words, keys, (flags & ONLY_READS) != 0, grant, libraries);
-    }
-
-    private static <T> List<T> list(WireReader in, Function<WireReader, T> element) {
-        List<T> all = new ArrayList<>();
-        for (int left = in.getCount(1); left > 0; left--) {
-            all.add(element.apply(in));
-        }
-        return all;
     }
 }

@@ -1,6 +1,5 @@
 package dev.kvorum.core.request;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.LinkedHashMap;
@@ -147,24 +146,22 @@ public record Explanation(
     }
 
     static Explanation read(WireReader in) {
-        List<String> path = Bootstrap.readList(in, 1, WireReader::getText);
+        List<String> path = in.getList(1, WireReader::getText);
         int marked = (int) in.getVar();
         int shard = marked & ~WITH_LOCKING;
         return new Explanation(
                 path,
                 shard,
                 in.getEnum(Source.values()),
-                Bootstrap.readList(in, 5, Asked::read),
+                in.getList(5, Asked::read),
                 new Times(in.getVar(), in.getVar(), in.getVar(), in.getVar()),
                 marked == shard ? Locking.NONE : new Locking(in.getVar(), in.getVar(), in.getVar(), in.getVar()));
     }
 
     void write(WireWriter out) {
-        out.putVar(path.size());
-        path.forEach(out::putText);
+        out.putList(path, out::putText);
         int mark = locking.equals(Locking.NONE) ? 0 : WITH_LOCKING;
-        out.putVar(shard | mark).putEnum(source).putVar(asked.size());
-        asked.forEach(one -> one.write(out));
+        out.putVar(shard | mark).putEnum(source).putList(asked, one -> one.write(out));
         out.putVar(times.syncUs).putVar(times.lookUpUs).putVar(times.networkUs).putVar(times.queueUs);
         if (mark != 0) {
             out.putVar(locking.waitUs).putVar(locking.slots);

@@ -192,10 +192,7 @@ public final class RequestCodec {
                     && call.keys().getFirst().equals(key);
             steps.add(new Step(isNamed ? ((Operation.Call) operation).keys().getFirst() : key, operation));
         }
-        List<Watched> watched = new ArrayList<>();
-        for (int left = in.getCount(4); left > 0; left--) {
-            watched.add(new Watched(Key.read(in), in.getLong(), in.getByte() != 0, in.getVar()));
-        }
+        List<Watched> watched = in.getList(4, _ -> new Watched(Key.read(in), in.getLong(), in.getByte() != 0, in.getVar()));
         return new Operation.Program(steps, watched, in.getEnum(Operation.Program.OnUnmet.values()));
     }
 
@@ -250,8 +247,7 @@ public final class RequestCodec {
             case ClientReply.Participated(var answer, var achieved) ->
                 writeAchieved(achieved, TransactionCodec.write(answer, out.putByte(PARTICIPATED)));
             case ClientReply.Ran ran -> {
-                out.putByte(RAN).putEnum(ran.end()).putVar(ran.steps().size());
-                ran.steps().forEach(step -> writeUnexplained(step, out));
+                out.putByte(RAN).putEnum(ran.end()).putList(ran.steps(), step -> writeUnexplained(step, out));
                 writeAchieved(ran.achieved(), out.putVar(ran.failedStep() + 1L));
             }
             case ClientReply.ConditionFailed failed -> {
@@ -317,10 +313,7 @@ public final class RequestCodec {
             return readReply(tag, in);
         }
         ClientReply.Ran.End end = in.getEnum(ClientReply.Ran.End.values());
-        List<ClientReply> steps = new ArrayList<>();
-        for (int left = in.getCount(4); left > 0; left--) {
-            steps.add(readReply(in.getByte(), in));
-        }
+        List<ClientReply> steps = in.getList(4, _ -> readReply(in.getByte(), in));
         return new ClientReply.Ran(end, steps, (int) in.getVar() - 1, readAchieved(in));
     }
 

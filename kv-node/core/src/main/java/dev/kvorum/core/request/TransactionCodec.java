@@ -8,7 +8,6 @@ import dev.kvorum.core.request.TransactionMessage.Ask;
 import dev.kvorum.core.request.TransactionMessage.Commit;
 import dev.kvorum.core.request.TransactionMessage.Lock;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.MalformedException;
@@ -36,8 +35,7 @@ final class TransactionCodec {
             case Lock lock -> {
                 lock.slots().write(out.putByte(LOCK));
                 out.putLong(lock.stamp()).putLong(lock.ageMs()).putByte(lock.isShared() ? 1 : 0);
-                out.putVar(lock.keys().size());
-                lock.keys().forEach(key -> key.write(out));
+                out.putList(lock.keys(), key -> key.write(out));
             }
             case Prepare prepare -> {
                 out.putByte(PREPARE).putLong(prepare.stamp()).putLong(prepare.time());
@@ -62,7 +60,7 @@ final class TransactionCodec {
                         in.getLong(),
                         in.getLong(),
                         in.getByte() != 0,
-                        Bootstrap.readList(in, 2, Key::read));
+                        in.getList(2, Key::read));
             case PREPARE ->
                 new Prepare(attempt, in.getLong(), in.getLong(), Growth.read(in), in.getByte() != 0, Changes.read(in));
             case COMMIT -> new Commit(attempt);
@@ -79,8 +77,7 @@ final class TransactionCodec {
                         .putLong(locked.stamp())
                         .putLong(locked.time())
                         .putLong(locked.horizonMs());
-                out.putVar(locked.objects().size());
-                locked.objects().forEach(object -> out.putBytes(object.encode()));
+                out.putList(locked.objects(), object -> out.putBytes(object.encode()));
             }
             case Done(SlotRange slots) -> slots.write(out.putByte(DONE));
             case Status status -> out.putByte(STATUS).putEnum(status);
@@ -92,7 +89,7 @@ final class TransactionCodec {
         int tag = in.getByte();
         return switch (tag) {
             case LOCKED ->
-                new Locked(in.getLong(), in.getLong(), in.getLong(), Bootstrap.readList(in, 1, Changes::readObject));
+                new Locked(in.getLong(), in.getLong(), in.getLong(), in.getList(1, Changes::readObject));
             case DONE -> new Done(SlotRange.read(in));
             case STATUS -> in.getEnum(Status.values());
             default -> throw new MalformedException("transaction answer " + tag);

@@ -173,17 +173,13 @@ public sealed interface Answer {
             case BigNumber(String digits) -> out.putByte('(').putText(digits);
             case Verbatim(String format, Bulk text) ->
                 out.putByte('=').putText(format).putBytes(text.bytes());
-            case Streamed it -> {
-                out.putByte('>')
+            case Streamed it -> out.putByte('>')
                         .putByte(it.type)
                         .putVar(it.count)
                         .putVar(it.skippedBytes)
                         .putVar(it.bucket)
                         .putLong(it.revision)
-                        .putVar(it.parts.size());
-                it.parts.forEach(out::putBytes);
-                yield out;
-            }
+                        .putList(it.parts, out::putBytes);
         };
     }
 
@@ -214,17 +210,9 @@ public sealed interface Answer {
                         (int) in.getVar(),
                         (int) in.getVar(),
                         in.getLong(),
-                        readParts(in));
+                        in.getList(1, WireReader::getBytes));
             default -> throw new MalformedException("unknown type of answer " + type);
         };
-    }
-
-    private static List<byte[]> readParts(WireReader in) {
-        List<byte[]> parts = new ArrayList<>();
-        for (int left = in.getCount(1); left > 0; left--) {
-            parts.add(in.getBytes());
-        }
-        return parts;
     }
 
     private static List<Answer> readAll(WireReader in, int depth) {
@@ -239,9 +227,7 @@ public sealed interface Answer {
     }
 
     private static WireWriter writeAll(List<Answer> elements, WireWriter out) {
-        out.putVar(elements.size());
-        elements.forEach(element -> write(element, out));
-        return out;
+        return out.putList(elements, element -> write(element, out));
     }
 
     private static long sizeOf(List<Answer> elements) {

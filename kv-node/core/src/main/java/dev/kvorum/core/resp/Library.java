@@ -36,8 +36,7 @@ public record Library(String name, String text, List<Member> functions) {
         for (Library library : all) {
             write(library.name, out);
             write(library.text, out);
-            out.putVar(library.functions.size());
-            library.functions.forEach(function -> write(function, out));
+            out.putList(library.functions, function -> write(function, out));
         }
     }
 
@@ -47,8 +46,7 @@ public record Library(String name, String text, List<Member> functions) {
         if (function.description != null) {
             write(function.description, out);
         }
-        out.putVar(function.flags.size());
-        function.flags.forEach(flag -> write(flag, out));
+        out.putList(function.flags, flag -> write(flag, out));
     }
 
     private static void write(String text, WireWriter out) {

@@ -3,7 +3,6 @@ package dev.kvorum.core.ring;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -74,17 +73,15 @@ public record Bootstrap(
 
         private static Origin read(WireReader in) {
             return new Origin(
-                    readList(in, 1, WireReader::getText),
+                    in.getList(1, WireReader::getText),
                     in.getText(),
-                    readList(in, 1, WireReader::getText),
+                    in.getList(1, WireReader::getText),
                     in.getVar());
         }
 
         private void write(WireWriter out) {
-            out.putVar(lineage.size());
-            lineage.forEach(out::putText);
-            out.putText(backup).putVar(buckets.size());
-            buckets.forEach(out::putText);
+            out.putList(lineage, out::putText);
+            out.putText(backup).putList(buckets, out::putText);
             out.putVar(restoredAtMs);
         }
     }
@@ -155,9 +152,9 @@ public record Bootstrap(
                     Level.parse(in.getText()),
                     Level.parse(in.getText()),
                     Durability.parse(in.getText()),
-                    readList(in, LEAST_NODE_BYTES, RingNode::read),
-                    readList(in, NodeId.BYTES, NodeId::read),
-                    readList(in, 5, BucketSettings::read),
+                    in.getList(LEAST_NODE_BYTES, RingNode::read),
+                    in.getList(NodeId.BYTES, NodeId::read),
+                    in.getList(5, BucketSettings::read),
                     form == FORM ? null : Origin.read(in));
         } catch (IllegalArgumentException invalid) {
             throw new MalformedException("bootstrap document: " + invalid.getMessage());
@@ -169,12 +166,9 @@ public record Bootstrap(
         out.putByte(origin == null ? FORM : FORM_WITH_ORIGIN);
         out.putText(clusterId).putVar(generation).putVar(shards).putVar(factor);
         out.putText(read.toString()).putText(write.toString()).putText(durability.toString());
-        out.putVar(nodes.size());
-        nodes.forEach(node -> node.write(out));
-        out.putVar(voters.size());
-        voters.forEach(voter -> voter.write(out));
-        out.putVar(buckets.size());
-        buckets.forEach(bucket -> bucket.write(out));
+        out.putList(nodes, node -> node.write(out));
+        out.putList(voters, voter -> voter.write(out));
+        out.putList(buckets, bucket -> bucket.write(out));
         if (origin != null) {
             origin.write(out);
         }
@@ -196,12 +190,7 @@ public record Bootstrap(
     }
 
     public static <T> List<T> readList(WireReader in, int leastBytesEach, Function<WireReader, T> element) {
-        int count = in.getCount(leastBytesEach);
-        List<T> elements = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            elements.add(element.apply(in));
-        }
-        return elements;
+        return in.getList(leastBytesEach, element);
     }
 
     private static void requireReplicas(int factor, Level read, Level write, List<RingNode> nodes) {

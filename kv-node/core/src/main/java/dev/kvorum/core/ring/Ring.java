@@ -263,12 +263,12 @@ public final class Ring {
         String clusterId = in.getText();
         long epoch = in.getVar();
         int factor = (int) in.getVar();
-        List<RingNode> nodes = Bootstrap.readList(in, Bootstrap.LEAST_NODE_BYTES, RingNode::read);
+        List<RingNode> nodes = in.getList(Bootstrap.LEAST_NODE_BYTES, RingNode::read);
         int shards = in.getCount(3);
         List<ShardEntry> entries = new ArrayList<>(shards);
         for (int shard = 0; shard < shards; shard++) {
             long changedAt = in.getVar();
-            entries.add(new ShardEntry(shard, changedAt, Bootstrap.readList(in, 1, wire -> nodeAt(nodes, wire))));
+            entries.add(new ShardEntry(shard, changedAt, in.getList(1, wire -> nodeAt(nodes, wire))));
         }
         return new Ring(clusterId, epoch, factor, nodes, new Shards(entries, splits));
     }

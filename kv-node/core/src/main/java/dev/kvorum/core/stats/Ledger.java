@@ -1,6 +1,5 @@
 package dev.kvorum.core.stats;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -33,13 +32,12 @@ public final class Ledger {
 
         public void write(WireWriter out) {
             counters.write(out.putText(name).putVar(stamp));
-            out.putVar(folded.size());
-            folded.forEach(out::putText);
+            out.putList(folded, out::putText);
         }
 
         public static Entry read(WireReader in) {
             return new Entry(
-                    in.getText(), in.getVar(), Counters.read(in), Bootstrap.readList(in, 1, WireReader::getText));
+                    in.getText(), in.getVar(), Counters.read(in), in.getList(1, WireReader::getText));
         }
 
         /** The node whose process has counted this; null for other entries. */

@@ -1,5 +1,8 @@
 package dev.kvorum.core.wire;
 
+import java.util.function.Function;
+import java.util.List;
+import java.util.ArrayList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -101,7 +104,17 @@ public final class WireReader {
         return (int) count;
     }
 
-    public byte[] getRaw(int length) {
+    /** Reads what {@link WireWriter#putList} wrote. The count is checked as in {@link #getCount}. */
+public <T> List<T> getList(int leastBytesEach, Function<WireReader, T> element) {
+int count = getCount(leastBytesEach);
+List<T> elements = new ArrayList<>(count);
+for (int i = 0; i < count; i++) {
+elements.add(element.apply(this));
+}
+return elements;
+}
+
+public byte[] getRaw(int length) {
         need(length);
         byte[] copy = Arrays.copyOfRange(bytes, position, position + length);
         position += length;

@@ -1,5 +1,7 @@
 package dev.kvorum.core.wire;
 
+import java.util.function.Consumer;
+import java.util.Collection;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -98,7 +100,14 @@ public final class WireWriter {
         return putVar(source.length).putRaw(source);
     }
 
-    /** Appends the text in UTF-8, preceded by its length in bytes. */
+    /** Appends the count, and then lets {@code write} append each element. */
+public <T> WireWriter putList(Collection<T> elements, Consumer<? super T> write) {
+putVar(elements.size());
+elements.forEach(write);
+return this;
+}
+
+/** Appends the text in UTF-8, preceded by its length in bytes. */
     public WireWriter putText(String text) {
         return putBytes(text.getBytes(StandardCharsets.UTF_8));
     }

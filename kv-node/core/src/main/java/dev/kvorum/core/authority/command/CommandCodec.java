@@ -102,8 +102,7 @@ final class CommandCodec {
     }
 
     private static void write(Command.Reports gathered, WireWriter out) {
-        out.putByte(REPORTS).putVar(gathered.reports().size());
-        gathered.reports().forEach(report -> write(report, out));
+        out.putByte(REPORTS).putList(gathered.reports(), report -> write(report, out));
     }
 
     private static void write(RaiseFeatureLevel raise, WireWriter out) {
@@ -160,7 +159,7 @@ final class CommandCodec {
             case REGISTER -> new Register(Start.read(in));
             case NEW_VOLUME -> new NewVolume(Start.read(in), readProof(in));
             case BARRIER_PASSED, REBUILT, PACE_MOVES -> readReport(kind, in);
-            case REPORTS -> new Command.Reports(Texts.list(in, NodeId.BYTES, each -> readReport(each.getByte(), each)));
+            case REPORTS -> new Command.Reports(in.getList(NodeId.BYTES, each -> readReport(each.getByte(), each)));
             case DECLARE_LOST -> new DeclareLost(NodeId.read(in), VolumeId.read(in), in.getEnum(Cause.values()));
             case ACCEPT_LOSS -> new AcceptLoss(Texts.smallNumber(in), in.getVar());
             case RETIRE -> new Retire(NodeId.read(in), VolumeId.read(in));
@@ -201,7 +200,7 @@ final class CommandCodec {
     }
 
     private static List<ShardEpoch> readShards(WireReader in) {
-        return Texts.list(in, 2, ShardEpoch::read);
+        return in.getList(2, ShardEpoch::read);
     }
 
     private static void writePassed(BarrierPassed passed, WireWriter out) {
@@ -213,8 +212,7 @@ final class CommandCodec {
     }
 
     private static void writeShards(List<ShardEpoch> shards, WireWriter out) {
-        out.putVar(shards.size());
-        shards.forEach(shard -> shard.write(out));
+        out.putList(shards, shard -> shard.write(out));
     }
 
     private static WireWriter write(NodeId node, VolumeId volume, WireWriter out) {
@@ -245,12 +243,10 @@ final class CommandCodec {
     }
 
     private static WireWriter write(List<NodeId> nodes, WireWriter out) {
-        out.putVar(nodes.size());
-        nodes.forEach(node -> node.write(out));
-        return out;
+        return out.putList(nodes, node -> node.write(out));
     }
 
     private static List<NodeId> readNodes(WireReader in) {
-        return Texts.list(in, NodeId.BYTES, NodeId::read);
+        return in.getList(NodeId.BYTES, NodeId::read);
     }
 }

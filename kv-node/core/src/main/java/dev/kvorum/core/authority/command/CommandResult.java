@@ -61,10 +61,7 @@ public sealed interface CommandResult {
                 out.putEnum(state).putVar(epoch);
             }
             case SessionOpened(long number) -> out.putByte(2).putVar(number);
-            case LossAccepted(int shard, List<NodeId> without) -> {
-                out.putByte(3).putVar(shard).putVar(without.size());
-                without.forEach(node -> node.write(out));
-            }
+            case LossAccepted(int shard, List<NodeId> without) -> out.putByte(3).putVar(shard).putList(without, node -> node.write(out));
             case Refused(RefusalCode code, String detail) ->
                 out.putByte(4).putEnum(code).putText(detail);
             case UserKept(long revision) -> out.putByte(5).putVar(revision);
@@ -77,7 +74,7 @@ public sealed interface CommandResult {
             case 0 -> new Done(in.getVar());
             case 1 -> new Registered(NodeId.read(in), VolumeId.read(in), in.getEnum(NodeState.values()), in.getVar());
             case 2 -> new SessionOpened(in.getVar());
-            case 3 -> new LossAccepted(Texts.smallNumber(in), Texts.list(in, NodeId.BYTES, NodeId::read));
+            case 3 -> new LossAccepted(Texts.smallNumber(in), in.getList(NodeId.BYTES, NodeId::read));
             case 4 -> new Refused(in.getEnum(RefusalCode.values()), Texts.read(in, Texts.MAX_DETAIL_BYTES));
             case 5 -> new UserKept(in.getVar());
             default -> throw new MalformedException("unknown kind of answer " + kind);

@@ -5,11 +5,8 @@ import dev.kvorum.core.wire.WireReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
 
-/** Reads texts, small numbers and lists. A text that is too long or not UTF-8 is rejected as malformed. */
+/** Reads texts and small numbers. A text that is too long or not UTF-8 is rejected as malformed. */
 public final class Texts {
 
     public static final int MAX_NAME_BYTES = 253;
@@ -38,15 +35,6 @@ public final class Texts {
             throw new MalformedException("number " + value + " is out of range at offset " + in.position());
         }
         return (int) value;
-    }
-
-    public static <T> List<T> list(WireReader in, int leastBytesEach, Function<WireReader, T> element) {
-        int count = in.getCount(leastBytesEach);
-        List<T> elements = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            elements.add(element.apply(in));
-        }
-        return elements;
     }
 
     /**

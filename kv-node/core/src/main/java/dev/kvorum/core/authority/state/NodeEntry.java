@@ -88,7 +88,7 @@ public record NodeEntry(
         VolumeStart registered = in.getByte() == 0 ? null : VolumeStart.read(in);
         VolumeId seat = in.getByte() == 0 ? null : VolumeId.read(in);
         int featureLevel = Texts.smallNumber(in);
-        List<VolumeId> former = Texts.list(in, VolumeId.BYTES, VolumeId::read);
+        List<VolumeId> former = in.getList(VolumeId.BYTES, VolumeId::read);
         if (former.size() > MAX_FORMER) {
             throw new MalformedException("node " + node.name() + " has " + former.size() + " former volumes");
         }
@@ -105,7 +105,6 @@ public record NodeEntry(
         if (seat != null) {
             seat.write(out);
         }
-        out.putVar(featureLevel).putVar(former.size());
-        former.forEach(volume -> volume.write(out));
+        out.putVar(featureLevel).putList(former, volume -> volume.write(out));
     }
 }

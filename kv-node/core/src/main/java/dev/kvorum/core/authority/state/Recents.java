@@ -2,7 +2,6 @@ package dev.kvorum.core.authority.state;
 
 import dev.kvorum.core.authority.command.CommandId;
 import dev.kvorum.core.authority.command.CommandResult;
-import dev.kvorum.core.authority.command.Texts;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -54,9 +53,7 @@ public record Recents(long floor, List<Recent> latest) {
 
     static Recents read(WireReader in) {
         long floor = in.getVar();
-        List<Recent> latest = Texts.list(
-                in,
-                CommandId.BYTES + 11,
+        List<Recent> latest = in.getList(CommandId.BYTES + 11,
                 wire -> new Recent(CommandId.read(wire), wire.getVar(), wire.getLong(), CommandResult.read(wire)));
         if (latest.size() > MAX) {
             throw new MalformedException(latest.size() + " remembered commands, at most " + MAX);

@@ -1,7 +1,6 @@
 package dev.kvorum.core.authority.state;
 
 import dev.kvorum.core.authority.command.MovePace;
-import dev.kvorum.core.authority.command.Texts;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.RingChange;
 import dev.kvorum.core.ring.change.RingTarget;
@@ -90,10 +89,10 @@ public record RingHistory(
     }
 
     static RingHistory read(WireReader in) {
-        List<RingChange> changes = Texts.list(in, Long.BYTES, RingChange::read);
+        List<RingChange> changes = in.getList(Long.BYTES, RingChange::read);
         RingTarget target = RingTarget.read(in);
         int flags = in.getByte();
-        List<NodeId> silent = (flags & HAS_SILENT) == 0 ? List.of() : Texts.list(in, NodeId.BYTES, NodeId::read);
+        List<NodeId> silent = (flags & HAS_SILENT) == 0 ? List.of() : in.getList(NodeId.BYTES, NodeId::read);
         RingTarget ordered = (flags & HAS_BUSIEST) == 0 ? target : target.readBusiest(in);
         return new RingHistory(changes, ordered, flags & ~(HAS_SILENT | HAS_BUSIEST), readPaces(in), silent);
     }
@@ -108,14 +107,13 @@ public record RingHistory(
     }
 
     byte[] encode() {
-        WireWriter out = new WireWriter().putVar(changes.size());
-        changes.forEach(change -> change.write(out));
+        WireWriter out = new WireWriter();
+out.putList(changes, change -> change.write(out));
         target.write(out);
         out.putByte(
                 splits + (silent.isEmpty() ? 0 : HAS_SILENT) + (target.busiest().isEmpty() ? 0 : HAS_BUSIEST));
         if (!silent.isEmpty()) {
-            out.putVar(silent.size());
-            silent.forEach(node -> node.write(out));
+            out.putList(silent, node -> node.write(out));
         }
         target.writeBusiest(out);
         paces.forEach((node, pace) -> {

@@ -1,6 +1,5 @@
 package dev.kvorum.core.authority.state;
 
-import dev.kvorum.core.authority.command.Texts;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.change.Loss;
@@ -100,9 +99,9 @@ public record ShardState(Row row, SortedSet<NodeId> awaited, boolean isOfMove) {
 
     static ShardState read(int shard, WireReader in) {
         long epoch = in.getVar();
-        List<NodeId> replicas = Texts.list(in, NodeId.BYTES, NodeId::read);
-        List<NodeId> incomplete = Texts.list(in, NodeId.BYTES, NodeId::read);
-        TreeSet<NodeId> awaited = new TreeSet<>(Texts.list(in, NodeId.BYTES, NodeId::read));
+        List<NodeId> replicas = in.getList(NodeId.BYTES, NodeId::read);
+        List<NodeId> incomplete = in.getList(NodeId.BYTES, NodeId::read);
+        TreeSet<NodeId> awaited = new TreeSet<>(in.getList(NodeId.BYTES, NodeId::read));
         if (!replicas.containsAll(incomplete)) {
             throw new IllegalArgumentException(
                     "shard " + shard + ": only replicas can be incomplete; they are " + replicas);
@@ -132,7 +131,6 @@ public record ShardState(Row row, SortedSet<NodeId> awaited, boolean isOfMove) {
     }
 
     private static void write(Collection<NodeId> nodes, WireWriter out) {
-        out.putVar(nodes.size());
-        nodes.forEach(node -> node.write(out));
+        out.putList(nodes, node -> node.write(out));
     }
 }

@@ -147,8 +147,7 @@ public final class StateForm {
         state.recents().write(recents);
         sections.put(RECENTS, recents.toBytes());
         WireWriter buckets = new WireWriter();
-        buckets.putVar(state.buckets().size());
-        state.buckets().forEach(bucket -> bucket.write(buckets));
+        buckets.putList(state.buckets(), bucket -> bucket.write(buckets));
         sections.put(BUCKETS, buckets.toBytes());
         WireWriter nodes = new WireWriter();
         nodes.putVar(state.nodes().size());
@@ -189,8 +188,7 @@ public final class StateForm {
         if (state.isFounded()) {
             state.charter().write(out);
         }
-        out.putVar(state.voters().size());
-        state.voters().forEach(voter -> voter.write(out));
+        out.putList(state.voters(), voter -> voter.write(out));
         out.putVar(state.session().number()).putText(state.session().operator());
         out.putVar(state.weakestWrite())
                 .putVar(state.featureLevel())
@@ -210,8 +208,8 @@ public final class StateForm {
             StateDraft draft = new StateDraft(AuthorityState.EMPTY);
             int shards = readHead(draft, take(left, HEAD));
             draft.recents = whole(take(left, RECENTS), Recents::read);
-            draft.buckets.addAll(whole(take(left, BUCKETS), in -> Texts.list(in, 5, BucketSettings::read)));
-            whole(take(left, NODES), in -> Texts.list(in, NodeId.BYTES, NodeEntry::read))
+            draft.buckets.addAll(whole(take(left, BUCKETS), in -> in.getList(5, BucketSettings::read)));
+            whole(take(left, NODES), in -> in.getList(NodeId.BYTES, NodeEntry::read))
                     .forEach(draft::put);
             draft.history = left.containsKey(HISTORY) ? whole(take(left, HISTORY), RingHistory::read) : draft.history;
             draft.users = left.containsKey(USERS) ? whole(take(left, USERS), Users::read) : draft.users;
@@ -236,7 +234,7 @@ public final class StateForm {
             throw new MalformedException("an authority state of epoch " + draft.epoch);
         }
         draft.charter = draft.epoch > 0 ? Charter.read(in) : Charter.NONE;
-        draft.voters = Texts.list(in, NodeId.BYTES, NodeId::read);
+        draft.voters = in.getList(NodeId.BYTES, NodeId::read);
         draft.session = new OperatorSession(in.getVar(), Texts.read(in, Texts.MAX_NAME_BYTES));
         draft.weakestWrite = Texts.smallNumber(in);
         draft.featureLevel = Texts.smallNumber(in);

@@ -1,6 +1,5 @@
 package dev.kvorum.core.backup.catalogue;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.WireReader;
@@ -43,17 +42,15 @@ public record StoredRange(
                 in.getLong(),
                 new Contents(in.getVar(), in.getLong(), in.getVar(), in.getLong()),
                 in.getText(),
-                Bootstrap.readList(in, StoredFile.SHA_BYTES, StoredFile::read),
-                Bootstrap.readList(in, Long.BYTES, StoredRange::read));
+                in.getList(StoredFile.SHA_BYTES, StoredFile::read),
+                in.getList(Long.BYTES, StoredRange::read));
     }
 
     public void write(WireWriter out) {
         slots.write(out);
         out.putLong(attempt).putVar(contents.keys()).putLong(contents.hash()).putVar(contents.bytes());
-        out.putLong(contents.highestHlc()).putText(keyId).putVar(files.size());
-        files.forEach(file -> file.write(out));
-        out.putVar(earlier.size());
-        earlier.forEach(range -> range.write(out));
+        out.putLong(contents.highestHlc()).putText(keyId).putList(files, file -> file.write(out));
+        out.putList(earlier, range -> range.write(out));
     }
 
     public StoredRange withEarlier(List<StoredRange> attempts) {

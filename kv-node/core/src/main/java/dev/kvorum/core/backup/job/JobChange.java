@@ -1,6 +1,5 @@
 package dev.kvorum.core.backup.job;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.MalformedException;
@@ -80,11 +79,11 @@ public sealed interface JobChange {
             }
             case Open(var id, long basis, var subject, var ranges, long atMs) -> {
                 subject.write(out.putByte(1).putText(id).putVar(basis));
-                Jobs.write(ranges, SlotRange::write, out).putVar(atMs);
+                out.putList(ranges, each -> each.write(out)).putVar(atMs);
             }
             case Report(var id, int cut, var done) -> {
                 out.putByte(cut == 0 ? 2 : 7).putText(id);
-                Jobs.write(done, RangeReport::write, cut == 0 ? out : out.putInt(cut));
+                (cut == 0 ? out : out.putInt(cut)).putList(done, each -> each.write(out));
             }
             case Complain(var id, var why) -> why.write(out.putByte(3).putText(id));
             case Close(var id, var expired, long atMs) ->
@@ -115,14 +114,14 @@ public sealed interface JobChange {
                         in.getText(),
                         in.getVar(),
                         Subject.read(in),
-                        Bootstrap.readList(in, 4, SlotRange::read),
+                        in.getList(4, SlotRange::read),
                         in.getVar());
-            case 2 -> new Report(in.getText(), 0, Bootstrap.readList(in, 6, RangeReport::read));
+            case 2 -> new Report(in.getText(), 0, in.getList(6, RangeReport::read));
             case 3 -> new Complain(in.getText(), Setback.read(in));
             case 4 -> new Close(in.getText(), Jobs.readIds(in), in.getVar());
             case 5 -> new Fail(in.getText(), Setback.read(in), in.getVar());
             case 6 -> new Forget(Jobs.readIds(in));
-            case 7 -> new Report(in.getText(), in.getInt(), Bootstrap.readList(in, 6, RangeReport::read));
+            case 7 -> new Report(in.getText(), in.getInt(), in.getList(6, RangeReport::read));
             case 8 -> new Pass(in.getText(), in.getInt(), readStage(in), NodeId.read(in), JointCut.readShards(in));
             case 9 -> new Retake(in.getText(), in.getInt(), readStage(in), in.getShort(), in.getText(), in.getVar());
             case 10 -> new Waive(in.getText(), in.getInt());

@@ -2,17 +2,14 @@ package dev.kvorum.core.backup.job;
 
 import dev.kvorum.core.backup.job.Job.Phase;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -138,9 +135,9 @@ public record Jobs(
 
     public byte[] encode() {
         WireWriter out = new WireWriter();
-        write(reports.values(), RangeReport::write, out);
-        write(all, Job::write, out);
-        write(ranges, SlotRange::write, out);
+        out.putList(reports.values(), each -> each.write(out));
+        out.putList(all, each -> each.write(out));
+        out.putList(ranges, each -> each.write(out));
         writeIds(condemned, out).putByte(needsFull ? 1 : 0).putVar(ended);
         // Builds below feature level 16 expect the end here.
         if (!cut.equals(JointCut.NONE)) {
@@ -151,10 +148,10 @@ public record Jobs(
 
     public static Jobs read(WireReader in) {
         var reports = new TreeMap<Integer, RangeReport>();
-        Bootstrap.readList(in, 6, RangeReport::read).forEach(report -> reports.put(report.number(), report));
+        in.getList(6, RangeReport::read).forEach(report -> reports.put(report.number(), report));
         return new Jobs(
-                Bootstrap.readList(in, 16, Job::read),
-                Bootstrap.readList(in, 4, SlotRange::read),
+                in.getList(16, Job::read),
+                in.getList(4, SlotRange::read),
                 reports,
                 readIds(in),
                 in.getByte() != 0,
@@ -162,17 +159,11 @@ public record Jobs(
                 in.remaining() == 0 ? JointCut.NONE : JointCut.read(in));
     }
 
-    static <T> WireWriter write(Collection<T> elements, BiConsumer<T, WireWriter> form, WireWriter out) {
-        out.putVar(elements.size());
-        elements.forEach(each -> form.accept(each, out));
-        return out;
-    }
-
     static WireWriter writeIds(List<String> ids, WireWriter out) {
-        return write(ids, (id, to) -> to.putText(id), out);
+        return out.putList(ids, out::putText);
     }
 
     static List<String> readIds(WireReader in) {
-        return Bootstrap.readList(in, 1, WireReader::getText);
+        return in.getList(1, WireReader::getText);
     }
 }

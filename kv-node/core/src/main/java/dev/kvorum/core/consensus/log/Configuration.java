@@ -114,10 +114,8 @@ public record Configuration(SortedSet<ReplicaId> voters, SortedSet<ReplicaId> le
     }
 
     public void write(WireWriter out) {
-        out.putVar(voters.size());
-        voters.forEach(id -> id.write(out));
-        out.putVar(learners.size());
-        learners.forEach(id -> id.write(out));
+        out.putList(voters, id -> id.write(out));
+        out.putList(learners, id -> id.write(out));
     }
 
     /** The configuration as the payload of a log entry of kind {@link Entry.Kind#CONFIGURATION}. */

@@ -116,8 +116,7 @@ public final class ConsensusCodec {
 
     private static void write(Append append, WireWriter out) {
         write(append.previous(), out);
-        out.putVar(append.commit()).putVar(append.entries().size());
-        append.entries().forEach(entry -> write(entry, out));
+        out.putVar(append.commit()).putList(append.entries(), entry -> write(entry, out));
     }
 
     private static ConsensusMessage readMessage(WireReader in) {

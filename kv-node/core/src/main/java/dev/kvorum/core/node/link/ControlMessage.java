@@ -10,7 +10,6 @@ import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -52,15 +51,12 @@ public sealed interface ControlMessage {
      */
     record Neighbours(List<RingNode> nodes) implements ControlMessage {
         private static Neighbours read(WireReader in) {
-            List<RingNode> nodes = new ArrayList<>();
             try {
-                for (int left = in.getCount(NodeId.BYTES); left > 0; left--) {
-                    nodes.add(RingNode.read(in));
-                }
+return new Neighbours(in.getList(NodeId.BYTES, RingNode::read));
             } catch (IllegalArgumentException invalid) {
                 throw new MalformedException("neighbours: " + invalid.getMessage());
             }
-            return new Neighbours(nodes);
+            
         }
     }
 
@@ -95,10 +91,7 @@ public sealed interface ControlMessage {
                 out.putText(address);
             }
             case Retired(NodeId node) -> node.write(out.putByte(5));
-            case Neighbours(List<RingNode> nodes) -> {
-                out.putByte(6).putVar(nodes.size());
-                nodes.forEach(node -> node.write(out));
-            }
+            case Neighbours(List<RingNode> nodes) -> out.putByte(6).putList(nodes, node -> node.write(out));
         }
     }
 

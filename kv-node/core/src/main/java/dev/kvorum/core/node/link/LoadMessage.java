@@ -1,6 +1,5 @@
 package dev.kvorum.core.node.link;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -22,10 +21,7 @@ public sealed interface LoadMessage {
     default void write(WireWriter out) {
         switch (this) {
             case Question(long id) -> out.putByte(1).putVar(id);
-            case Requests(long id, List<Long> byShard) -> {
-                out.putByte(2).putVar(id).putVar(byShard.size());
-                byShard.forEach(out::putVar);
-            }
+            case Requests(long id, List<Long> byShard) -> out.putByte(2).putVar(id).putList(byShard, out::putVar);
         }
     }
 
@@ -33,7 +29,7 @@ public sealed interface LoadMessage {
         int kind = in.getByte();
         return switch (kind) {
             case 1 -> new Question(in.getVar());
-            case 2 -> new Requests(in.getVar(), Bootstrap.readList(in, 1, WireReader::getVar));
+            case 2 -> new Requests(in.getVar(), in.getList(1, WireReader::getVar));
             default -> throw new MalformedException("unknown kind of load message " + kind);
         };
     }

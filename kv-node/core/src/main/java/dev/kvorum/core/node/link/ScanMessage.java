@@ -9,7 +9,6 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,8 +107,7 @@ public sealed interface ScanMessage {
             }
             case Listed(long id, ScanPosition reached, List<Key> keys) -> {
                 reached.write(out.putByte(1).putLong(id));
-                out.putVar(keys.size());
-                keys.forEach(key -> key.write(out));
+                out.putList(keys, key -> key.write(out));
             }
             case Declined(long id) -> out.putByte(2).putLong(id);
         }
@@ -132,9 +130,7 @@ public sealed interface ScanMessage {
                 new Listed(
                         id,
                         ScanPosition.read(in),
-                        IntStream.range(0, in.getCount(2))
-                                .mapToObj(each -> Key.read(in))
-                                .toList());
+                        in.getList(2, Key::read));
             case 2 -> new Declined(id);
             default -> throw new MalformedException("unknown kind of scan message " + kind);
         };

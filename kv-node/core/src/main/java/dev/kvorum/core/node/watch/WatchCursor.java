@@ -40,8 +40,8 @@ public record WatchCursor(List<Long> revisions) {
     /** Its checksum covers cluster and selection, because a watch of other keys would miss their earlier changes. */
     public String text(String clusterId, Selection selection) {
         long least = Collections.min(revisions);
-        WireWriter out = new WireWriter().putByte(FORM).putLong(least).putVar(revisions.size());
-        revisions.forEach(revision -> out.putVar(revision - least));
+        WireWriter out = new WireWriter().putByte(FORM).putLong(least);
+out.putList(revisions, revision -> out.putVar(revision - least));
         WireWriter covered = new WireWriter().putRaw(out.toBytes()).putText(clusterId);
         selection.write(covered);
         CRC32C checksum = new CRC32C();

@@ -100,8 +100,7 @@ public record StreamLog(Tree tree) {
 
     void append(StreamId id, List<byte[]> fieldsAndValues) {
         WireWriter out = new WireWriter();
-        out.putVar(fieldsAndValues.size());
-        fieldsAndValues.forEach(out::putBytes);
+        out.putList(fieldsAndValues, out::putBytes);
         Header header = header();
         tree.put(id.bytes(), out.toBytes());
         put(new Header(id, header.highestDeleted, header.added + 1, header.length + 1, header.groupsMade));

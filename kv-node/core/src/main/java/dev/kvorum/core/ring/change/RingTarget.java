@@ -1,6 +1,5 @@
 package dev.kvorum.core.ring.change;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.WireReader;
@@ -149,10 +148,8 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
         List<NodeId> ids = List.copyOf(nodes.byNode().keySet());
         return new RingTarget(
                 nodes,
-                Bootstrap.readList(
-                        in,
-                        1,
-                        set -> Bootstrap.readList(set, 1, replica -> {
+                in.getList(1,
+                        set -> set.getList(1, replica -> {
                             long position = replica.getVar();
                             Checks.requireRange("replica", position, 0, ids.size() - 1L);
                             return ids.get((int) position);
@@ -163,14 +160,13 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
     public RingTarget readBusiest(WireReader in) {
         return in.remaining() == 0
                 ? this
-                : new RingTarget(nodes, table, Bootstrap.readList(in, 1, WireReader::getShort));
+                : new RingTarget(nodes, table, in.getList(1, WireReader::getShort));
     }
 
     /** Appends nothing if no shard is busy, so that older builds can read the result. */
     public void writeBusiest(WireWriter out) {
         if (!busiest.isEmpty()) {
-            out.putVar(busiest.size());
-            busiest.forEach(out::putShort);
+            out.putList(busiest, out::putShort);
         }
     }
 
@@ -183,8 +179,7 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
         List<NodeId> ids = List.copyOf(nodes.byNode().keySet());
         out.putVar(table.size());
         for (List<NodeId> replicas : table) {
-            out.putVar(replicas.size());
-            replicas.forEach(replica -> out.putVar(Collections.binarySearch(ids, replica)));
+            out.putList(replicas, replica -> out.putVar(Collections.binarySearch(ids, replica)));
         }
     }
 }
