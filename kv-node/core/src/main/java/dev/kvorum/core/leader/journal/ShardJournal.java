@@ -1,5 +1,11 @@
 package dev.kvorum.core.leader.journal;
 
+import org.jspecify.annotations.Nullable;
+import java.util.ArrayDeque;
+import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.lane.Patch;
+import dev.kvorum.core.lane.PartialRound;
 import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
@@ -58,7 +64,7 @@ public final class ShardJournal {
     private final Rounds rounds;
     private final AdoptedPatches adopted;
     private final Followers followers;
-    private final Proposer proposer;
+    private final Proposer proposer = new Proposer();
     private final Publishing publishing;
     private final List<StagedPublication> staged = new ArrayList<>(0);
 
@@ -75,7 +81,6 @@ public final class ShardJournal {
         publishing = new Publishing(leadership, rounds, keys, listener, journals.publications);
         records = new JournalRecords(leadership, rounds, publishing);
         completions = new Completions(leadership, rounds, records);
-        proposer = new Proposer(leadership, rounds, keys, completions, followers);
     }
 
     /** Rule 3. */
@@ -253,7 +258,7 @@ public final class ShardJournal {
     }
 
     private void closeSlot(StoredObject commit) {
-        var publication = new StagedPublication(leadership, keys, publishing, adopted, commit);
+        var publication = new StagedPublication(commit);
         staged.add(publication);
         listener.onSlotClosed(commit.key(), () -> publication.goOn() && staged.remove(publication));
     }
@@ -363,5 +368,160 @@ public final class ShardJournal {
         completions.end();
         publishing.end();
         journals.listeners.forEach(each -> each.onTermEnded(leadership.shard));
+    }
+
+    /** Turns the next round into a whole or a partial journal, and has it sent to the replicas (rules 18 and 19). */
+    private final class Proposer {
+
+        /** Replicas drop published objects with the next round. If no write causes one for so long, it is empty. */
+        private static final int TRIM_AFTER_MS = 500;
+        /** A larger journal is emptied at once, because the replicas keep it in memory. */
+        private static final int TRIM_AT_ONCE_BYTES = 64 << 10;
+
+        private long sentMs;
+        private long sentBytes;
+        private long sentRecordBytes;
+        private boolean hasSentRecords;
+
+        /** @param ancestors what the first round of a term builds on; empty for the others */
+        void propose(List<Journal.Ancestor> ancestors) {
+            Round round = rounds.closeNext();
+            round.senders = completions.forRound();
+            boolean mayBePartial = round.number > 1 && here.table().has(Feature.PARTIAL_ROUNDS);
+            List<Patch> patches = mayBePartial ? patches(round) : adopted.patchesFor(round);
+            if (mayBePartial && (!patches.isEmpty() || !isWorthRepeating(round))) {
+                proposePart(round, patches);
+            } else {
+                proposeWhole(round, patches, ancestors);
+            }
+            rounds.onSent(round);
+            sentMs = here.nowMs();
+            sentBytes = rounds.room.journalBytes();
+            sentRecordBytes = completions.bytes();
+            hasSentRecords = !round.senders.isEmpty();
+        }
+
+        private List<Patch> patches(Round round) {
+            List<Patch> patches = new ArrayList<>(0);
+            round.changes.forEach((key, change) -> {
+                Patch patch = Patch.between(key, change.former, change.stored.object());
+                if (patch != null) {
+                    patches.add(patch);
+                    change.isPatch = true;
+                    keys.onPatched(key);
+                }
+                change.former = KvObject.ABSENT;
+            });
+            return patches;
+        }
+
+        private boolean isWorthRepeating(Round round) {
+            return rounds.room.heldBytes() - round.bytes <= rounds.room.repeatedBytes() && adopted.isEmpty();
+        }
+
+        private void proposePart(Round round, List<Patch> patches) {
+            List<StoredObject> objects = new ArrayList<>(round.changes.size() - patches.size());
+            for (Round.Change change : round.changes.values()) {
+                if (!change.isPatch) {
+                    objects.add(change.stored);
+                }
+            }
+            var changes =
+                    new Journal(leadership.term, round.number, round.time, objects, List.of(), round.senders, patches);
+            PartialRound part = PartialRound.of(changes, rounds.published());
+            rounds.resize(round, part.changes().length);
+            followers.propose(part);
+        }
+
+        private void proposeWhole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
+            List<StoredObject> objects = rounds.repeatAll();
+            rounds.resize(round, rounds.room.heldBytes() + (patches.isEmpty() ? 0 : adopted.sizeBytes()));
+            followers.propose(
+                    new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches));
+        }
+
+        void onTick() {
+            boolean hasShrunk = sentBytes > 0 || (hasSentRecords && completions.isEmpty());
+            long freedBytes = sentBytes + (completions.isEmpty() ? sentRecordBytes : 0);
+            boolean isEmpty = rounds.isEmpty();
+            if (hasShrunk && isEmpty && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
+                rounds.want();
+            }
+        }
+    }
+
+    /**
+     * Reads the chunks of a committed {@link StagedChange} and publishes their objects (rule 25). It makes no difference
+     * which leader has written them. The commit record stays in the journal, and its slot stays closed, until the end.
+     */
+    private final class StagedPublication {
+
+        /** The objects on their way, and one of the largest in its three forms. */
+        private static final int MAX_MEMORY_BYTES = 14 << 20;
+
+        private final StoredObject commit;
+
+        private final StagedChange.Reader reader;
+        private final ArrayDeque<Key> unread;
+        private final long memoryBytes;
+
+        private @Nullable Held loading;
+        private boolean hasMemory;
+
+        StagedPublication( StoredObject commit) {
+            this.commit = commit;
+            this.reader = new StagedChange.Reader(commit);
+            this.unread = new ArrayDeque<>(StagedChange.chunksOf(commit));
+            this.memoryBytes = Math.min(MAX_MEMORY_BYTES, 3L * unread.size() * StagedChange.CHUNK_BYTES);
+        }
+
+        /** Returns true once all objects are published, and the deletion of the record is in the journal. */
+        boolean goOn() {
+            Round round = publishing.roundOfStaged(commit.key());
+            // An adopted patch of a page is older than the page in a chunk, and must not be applied after it.
+            if (round == null || !adopted.isEmpty()) {
+                return false;
+            }
+            hasMemory = hasMemory || here.charges.memory().takeForLargeChange(memoryBytes);
+            while (hasMemory && !unread.isEmpty()) {
+                loading = loading == null ? keys.pin(unread.element()) : keys.loadIfMissing(loading);
+                KvObject chunk = loading.object;
+                if (chunk == null || !publishing.hasRoom()) {
+                    return false;
+                }
+                keys.unpin(loading);
+                loading = null;
+                unread.remove();
+                publish(chunk.latest(), round.number);
+            }
+            if (!hasMemory || publishing.hasAnyIn(commit.key())) {
+                return false;
+            }
+            Staging.delete(keys, commit, leadership.clock.nextTime());
+            publishing.onStagedPublished(commit.key());
+            end();
+            return true;
+        }
+
+        /** A chunk can be missing only after an accepted loss. What follows it cannot be read then. */
+        private void publish(@Nullable Sibling chunk, long number) {
+            if (chunk == null || chunk.kind() == Kind.TOMBSTONE) {
+                unread.clear();
+                return;
+            }
+            // The commit record keeps its round in the journal, so these need not be counted there.
+            var uncounted = new Round(number);
+            for (StoredObject stored : reader.read(chunk.value())) {
+                keys.adopt(stored, number);
+                publishing.publishAdopted(stored, uncounted);
+            }
+        }
+
+        void end() {
+            if (hasMemory) {
+                hasMemory = false;
+                here.charges.memory().releaseLargeChange(memoryBytes);
+            }
+        }
     }
 }

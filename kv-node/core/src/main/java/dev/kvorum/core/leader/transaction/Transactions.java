@@ -1,5 +1,6 @@
 package dev.kvorum.core.leader.transaction;
 
+import dev.kvorum.core.leader.transaction.Convoys.Convoy;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.state.LaneState;
