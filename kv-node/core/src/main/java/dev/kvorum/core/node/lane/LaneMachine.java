@@ -1,5 +1,45 @@
 package dev.kvorum.core.node.lane;
 
+import org.jspecify.annotations.Nullable;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.lane.state.LocalObjects.Sweeper;
+import dev.kvorum.core.lane.state.LocalObjects.Modification;
+import dev.kvorum.core.lane.state.LocalObjects.Merge;
+import dev.kvorum.core.lane.state.LocalObjects.Look;
+import dev.kvorum.core.lane.state.LocalObjects.ClientWrite;
+import dev.kvorum.core.lane.state.AfterStore;
+import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.lane.state.Claim;
+import dev.kvorum.core.lane.WatchMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Yielded;
+import dev.kvorum.core.lane.ReplicationMessage.Yield;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.Upkeep;
+import dev.kvorum.core.lane.ReplicationMessage.Sweeping;
+import dev.kvorum.core.lane.ReplicationMessage.Same;
+import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.Probe;
+import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.NotHome;
+import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
+import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
+import dev.kvorum.core.lane.ReplicationMessage.HintKept;
+import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
+import dev.kvorum.core.lane.ReplicationMessage.HandOver;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.Forward;
+import dev.kvorum.core.lane.ReplicationMessage.Comparing;
+import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
+import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
+import dev.kvorum.core.lane.LeaderMessage.Confirm;
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.eviction.Eviction;
@@ -81,26 +121,26 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
 
     final LaneState here;
     private final Lane lane;
-    final LocalObjects objects;
+    private final LocalObjects objects;
 
-    final Links links;
-    final Claims claims;
-    final Coordinator coordinator;
-    final Replica replica;
-    final Agreement agreement;
-    final Repair repair;
-    final MissingShards missingShards;
+    private final Links links;
+    private final Claims claims;
+    private final Coordinator coordinator;
+    private final Replica replica;
+    private final Agreement agreement;
+    private final Repair repair;
+    private final MissingShards missingShards;
     private final Settling settling;
-    final Hints hints;
-    final Removal removal;
-    final BucketPurge purge;
-    final ExpiredValues expired;
-    final Eviction eviction;
-    final Strays strays;
-    final Leaders leaders;
-    final Watching watching;
+    private final Hints hints;
+    private final Removal removal;
+    private final BucketPurge purge;
+    private final ExpiredValues expired;
+    private final Eviction eviction;
+    private final Strays strays;
+    private final Leaders leaders;
+    private final Watching watching;
     private final Departures departures;
-    private final MessageRouting messages;
+    private final MessageRouting messages = new MessageRouting();
 
     /**
      * Creates the machine of one lane.
@@ -110,7 +150,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     public LaneMachine(NodeId self, ReplicationConfig config, Lane lane, RandomGenerator random) {
         this.lane = lane;
         here = new LaneState(self, config, lane, random);
-        objects = new LocalObjects(here, new ObjectRouting(this));
+        objects = new LocalObjects(here, new ObjectRouting());
 
         links = here.links;
         replica = new Replica(here, objects);
@@ -130,7 +170,6 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         here.evicting = eviction;
         departures = new Departures(here, settling, lane, strays, leaders::owesRepliesBefore);
         watching = new Watching(here, leaders);
-        messages = new MessageRouting(this);
     }
 
     private boolean replay(int shard) {
@@ -473,5 +512,275 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         links.probeAll();
         leaders.reconsider();
         missingShards.reconsider();
+    }
+
+    /** Dispatches each replication message from another node to the component that handles it. */
+    private final class MessageRouting {
+
+        void onMessage(NodeId from, ReplicationMessage message) {
+            links.onHeard(from);
+            if (message instanceof Agreeing
+                    || message instanceof WriteReplica
+                    || message instanceof ReadReplica
+                    || message instanceof Confirm
+                    || message instanceof Forward) {
+                here.throttle.onClientWork(here.nowMs());
+                here.slowStart.onClientWork();
+            }
+            takeMessage(from, message);
+        }
+
+        void takeMessage(NodeId from, ReplicationMessage message) {
+            if (!here.hasRing()) {
+                refuseUnready(from, message);
+                return;
+            }
+            switch (message) {
+                case Agreeing agreeing -> onAgreeing(from, agreeing);
+                case WriteReplica write -> onWrite(from, write);
+                case WriteAck ack -> onAck(from, ack);
+                case ReadReplica read -> replica.onRead(from, read);
+                case ReadAnswer answer -> onReadAnswer(from, answer);
+                case LeaderMessage led -> onLeader(from, led);
+                case Forward forward -> coordinator.onForward(from, forward);
+                case Forwarded forwarded -> coordinator.onForwarded(from, forwarded);
+                case Refused refused -> onRefused(from, refused);
+                case NotHome elsewhere -> onNotHome(from, elsewhere);
+                case Yield question -> claims.onYield(from, question);
+                case Yielded answer -> onYielded(from, answer);
+                case Probe probe -> links.onProbe(from, probe);
+                case ProbeAnswer answer -> links.onProbeAnswer(from, answer);
+                case PageRequest request -> replica.onPageRequest(from, request);
+                case PageAnswer page -> missingShards.onPage(from, page);
+                case Upkeep upkeep -> onUpkeep(from, upkeep);
+            }
+        }
+
+        private void onAgreeing(NodeId from, Agreeing message) {
+            switch (message) {
+                case HashedWrite hashed -> {
+                    if (strays.has(here.shardOf(hashed.write().key())) || !agreement.tryWrite(from, hashed)) {
+                        onWrite(from, hashed.write());
+                    }
+                }
+                case HashedRead hashed -> {
+                    if (!agreement.tryRead(from, hashed)) {
+                        replica.onRead(from, hashed.read());
+                    }
+                }
+                case Same same -> {
+                    coordinator.onSame(from, same);
+                    leaders.journals.onSame(from, same);
+                }
+            }
+        }
+
+        private void onWrite(NodeId from, WriteReplica write) {
+            int shard = here.shardOf(write.key());
+            if (here.isComplete(shard)) {
+                replica.onWrite(from, write);
+            } else if (strays.has(shard)) {
+                replica.refuse(from, write.id(), Reason.NOT_COMPLETE);
+            } else {
+                repair.staging().onWrite(from, write);
+            }
+        }
+
+        private void onUpkeep(NodeId from, Upkeep message) {
+            switch (message) {
+                case Comparing comparing -> repair.onMessage(from, comparing);
+                case Sweeping sweeping -> removal.onMessage(from, sweeping);
+                case WatchMessage watch -> watching.onMessage(from, watch);
+                case ReplicationMessage.ForBroker _ -> {}
+                case ReplicationMessage.CacheNews news -> eviction.onNews(from, news);
+                case KeepHint hint -> hints.onKeepHint(from, hint);
+                case HintKept kept -> {
+                    hints.onHintKept(kept);
+                    coordinator.onHintKept(from, kept);
+                }
+                case HandOver(WriteReplica write) -> replica.onHandOver(from, write);
+                case HintsDropped dropped -> repair.onHintsDropped(dropped.shard());
+            }
+        }
+
+        /**
+         * Handles a message that arrives before this node knows the ring. Requests for data are refused at once, so that
+         * their senders do not wait until the deadline.
+         */
+        private void refuseUnready(NodeId from, ReplicationMessage message) {
+            switch (message) {
+                case WriteReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+                case ReadReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+                case HashedWrite ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+                case HashedRead ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+                case Forward forward -> coordinator.onForward(from, forward);
+                case PageRequest ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+                case Probe probe -> links.onProbe(from, probe);
+                case ProbeAnswer answer -> links.onProbeAnswer(from, answer);
+                case WriteAck ignored -> {}
+                case ReadAnswer ignored -> {}
+                case Same ignored -> {}
+                case Forwarded ignored -> {}
+                case Refused ignored -> {}
+                case NotHome ignored -> {}
+                case Yield ignored -> {}
+                case Yielded ignored -> {}
+                case PageAnswer ignored -> {}
+                case Upkeep _, LeaderMessage _ -> {}
+            }
+        }
+
+        private void onNotHome(NodeId from, NotHome answer) {
+            coordinator.onNotHome(from, answer);
+            claims.onNotHome(from, answer);
+        }
+
+        private void onYielded(NodeId from, Yielded answer) {
+            Claim backed = claims.onYielded(from, answer);
+            if (backed != null) {
+                coordinator.onBacked(backed, from);
+            }
+        }
+
+        private void onLeader(NodeId from, LeaderMessage message) {
+            switch (message) {
+                case LeaderMessage.Inquiry inquiry -> coordinator.onInquiry(from, inquiry);
+                case LeaderMessage.Verdict verdict -> coordinator.onVerdict(from, verdict);
+                case LeaderMessage.Prolonged news -> coordinator.onProlonged(from, news);
+                case Unconfirmed answer -> onUnconfirmed(from, answer);
+                default -> leaders.onMessage(from, message);
+            }
+        }
+
+        private void onUnconfirmed(NodeId from, Unconfirmed answer) {
+            if (leaders.confirms(from, answer)) {
+                coordinator.onForwarded(from, new Forwarded(answer.id(), answer.reply()));
+            } else {
+                coordinator.onRefused(from, new Refused(answer.id(), Reason.EPOCH_BEHIND, null));
+            }
+        }
+
+        private void onReadAnswer(NodeId from, ReadAnswer answer) {
+            coordinator.onReadAnswer(from, answer);
+            leaders.journals.onReadAnswer(from, answer);
+        }
+
+        private void onAck(NodeId from, WriteAck ack) {
+            hints.onAck(from, ack.id());
+            strays.onAck(ack.id());
+            coordinator.onAck(from, ack);
+            leaders.journals.onAck(from, ack);
+        }
+
+        private void onRefused(NodeId from, Refused refused) {
+            if (refused.reason() == Reason.STORAGE_FULL) {
+                here.disks.onPeerFull(from, here.nowMs());
+            }
+            repair.onFailed(refused.id());
+            hints.onRefused(from, refused);
+            removal.onRefused(refused);
+            strays.onRefused(refused);
+            leaders.journals.onRefused(from, refused);
+            ShardEntry newer = refused.newer();
+            if (newer != null) {
+                here.emit(new ReplicationEffect.RingBehind(from, newer.shard(), newer.epoch()));
+                return;
+            }
+            coordinator.onRefused(from, refused);
+        }
+    }
+
+    /** Dispatches the results of reading and writing objects in the local store to the component that asked. */
+    private final class ObjectRouting implements LocalObjects.Listener {
+
+
+        @Override
+        public void onTurn(Modification modification, KvObject object) {
+            switch (modification) {
+                case ClientWrite write -> coordinator.onTurn(write, object);
+                case Sweeper sweeper -> removal.steps.onTurn(sweeper, object);
+                case Merge merge -> replica.onTurn(merge, object);
+                case LocalObjects.Task task -> {
+                    task.onTurn(object);
+                    objects.finish(task.key());
+                }
+            }
+        }
+
+        @Override
+        public void onTurnFailed(Modification modification) {
+            switch (modification) {
+                case ClientWrite write -> coordinator.onTurnFailed(write);
+                case Sweeper sweeper -> removal.steps.onTurnFailed(sweeper);
+                case LocalObjects.Task task -> {
+                    task.onTurnFailed();
+                    objects.finish(task.key());
+                }
+                case Merge merge -> {
+                    replica.onTurnFailed(merge);
+                    onNotDurable(merge.after());
+                }
+            }
+        }
+
+        @Override
+        public void onSeen(Look look, KvObject object) {
+            switch (look) {
+                case Look.ForGather gather -> coordinator.onSeen(gather, object);
+                case Look.ForPeer peer -> replica.onSeen(peer, object);
+                case Look.ForHint hint -> hints.onSeen(hint, object);
+                case Look.ForCondition condition -> coordinator.onSeen(condition, object);
+            }
+        }
+
+        @Override
+        public void onLookFailed(Look look) {
+            switch (look) {
+                case Look.ForGather gather -> coordinator.onLookFailed(gather);
+                case Look.ForPeer peer -> replica.onLookFailed(peer);
+                // The object for a hinted handoff could not be read. The hint stays on the disk, and is retried later.
+                case Look.ForHint ignored -> {}
+                case Look.ForCondition condition -> coordinator.onLookFailed(condition);
+            }
+        }
+
+        @Override
+        public void onStoring(Key key, @Nullable KvObject former, KvObject object) {
+            here.disks.onStoring(key, former, object, here.nowMs());
+            eviction.onStoring(key, former, object);
+            removal.onStoring(key, object);
+            purge.onStoring(key, object);
+            expired.onStoring(key, object);
+        }
+
+        @Override
+        public void onDurable(AfterStore after) {
+            switch (after) {
+                case AfterStore.AckTo ack -> replica.onDurable(ack);
+                case AfterStore.CountSelf(long operationId) -> coordinator.onWriteDurable(operationId);
+                case AfterStore.CountRepair(long operationId) -> coordinator.onRepairDurable(operationId);
+                case AfterStore.CountPage(long pullId) -> missingShards.onObjectMerged(pullId);
+                case AfterStore.CountFetched(long fetchId) -> repair.onFetchedMerged(fetchId);
+                case AfterStore.CountSwept(long stepId) -> removal.steps.onDurable(stepId);
+                case AfterStore.CountLed(long id) -> leaders.journals.onDurable(id);
+                case AfterStore.CountPurged() -> purge.onKeyDone();
+                case AfterStore.CountExpired() -> expired.onKeyDone();
+            }
+        }
+
+        @Override
+        public void onNotDurable(AfterStore after) {
+            switch (after) {
+                case AfterStore.AckTo ack -> replica.onNotDurable(ack);
+                case AfterStore.CountRepair(long operationId) -> coordinator.onRepairNotDurable(operationId);
+                case AfterStore.CountPage(long pullId) -> missingShards.onFailed(pullId);
+                case AfterStore.CountFetched(long fetchId) -> repair.onFailed(fetchId);
+                case AfterStore.CountSwept(long stepId) -> removal.steps.onFailed(stepId);
+                case AfterStore.CountLed(long id) -> leaders.journals.onNotDurable(id);
+                case AfterStore.CountPurged() -> purge.onKeyFailed();
+                case AfterStore.CountExpired() -> expired.onKeyFailed();
+                case AfterStore.CountSelf(long operationId) -> coordinator.onWriteNotDurable(operationId);
+            }
+        }
     }
 }
