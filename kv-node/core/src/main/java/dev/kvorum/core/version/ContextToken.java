@@ -1,5 +1,6 @@
 package dev.kvorum.core.version;
 
+import dev.kvorum.core.wire.Checksum;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -55,7 +56,7 @@ public record ContextToken(Version version, long hlc) {
     public static ContextToken parse(String text, String bucket, byte[] key) {
         byte[] bytes = bytesOf(text);
         int end = bytes.length - CHECKSUM_BYTES;
-        if (end < CHECKSUM_BYTES || checksum(bytes, end) != intAt(bytes, end)) {
+        if (end < CHECKSUM_BYTES || Checksum.of(bytes, 0, end) != intAt(bytes, end)) {
             throw refused("is damaged: use it exactly as it was received");
         }
         if (intAt(bytes, end - CHECKSUM_BYTES) != scope(bucket, key)) {
@@ -84,7 +85,7 @@ public record ContextToken(Version version, long hlc) {
         out.putByte(FORM).putLong(hlc);
         shown.write(out);
         out.putInt(scope);
-        return out.putInt(checksum(out.array(), out.size())).toBytes();
+        return out.putInt(Checksum.of(out.array(), 0, out.size())).toBytes();
     }
 
     private static byte[] bytesOf(String text) {
@@ -104,13 +105,7 @@ public record ContextToken(Version version, long hlc) {
 
     private static int scope(String bucket, byte[] key) {
         WireWriter out = new WireWriter(key.length + 64).putText(bucket).putRaw(key);
-        return checksum(out.array(), out.size());
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
+        return Checksum.of(out.array(), 0, out.size());
     }
 
     private static int intAt(byte[] bytes, int offset) {

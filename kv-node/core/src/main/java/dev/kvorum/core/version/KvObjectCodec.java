@@ -1,5 +1,6 @@
 package dev.kvorum.core.version;
 
+import dev.kvorum.core.wire.Checksum;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -49,7 +50,7 @@ final class KvObjectCodec {
         ByteBuffer out = ByteBuffer.allocate(covered + CHECKSUM_BYTES)
                 .put(head.array(), 0, head.size())
                 .put(last);
-        return out.putInt(checksum(out.array(), 0, covered)).array();
+        return out.putInt(Checksum.of(out.array(), 0, covered)).array();
     }
 
     static int sizeBytes(Sibling[] siblings, Version version) {
@@ -87,7 +88,7 @@ final class KvObjectCodec {
     static boolean isIntact(byte[] bytes, int offset, int length) {
         int covered = length - CHECKSUM_BYTES;
         return covered >= 0
-                && checksum(bytes, offset, covered) == new WireReader(bytes, offset + covered, CHECKSUM_BYTES).getInt();
+                && Checksum.of(bytes, offset, covered) == new WireReader(bytes, offset + covered, CHECKSUM_BYTES).getInt();
     }
 
     static KvObject decode(byte[] bytes) {
@@ -171,11 +172,5 @@ final class KvObjectCodec {
             capacity += USUAL_OVERHEAD_BYTES + sibling.value().length + sibling.receipts().length;
         }
         return capacity;
-    }
-
-    private static int checksum(byte[] bytes, int offset, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, offset, length);
-        return (int) crc.getValue();
     }
 }

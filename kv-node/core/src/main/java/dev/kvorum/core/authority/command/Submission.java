@@ -1,9 +1,9 @@
 package dev.kvorum.core.authority.command;
 
+import dev.kvorum.core.wire.Checksum;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
-import java.util.zip.CRC32C;
 
 /**
  * A command as it is sent to the Raft leader and written to the log.
@@ -28,7 +28,7 @@ public record Submission(CommandId id, long basis, long session, Command command
         id.write(out);
         out.putVar(basis).putVar(session);
         CommandCodec.write(command, out);
-        return out.putInt(checksum(out.array(), out.size())).toBytes();
+        return out.putInt(Checksum.of(out.array(), 0, out.size())).toBytes();
     }
 
     /**
@@ -40,7 +40,7 @@ public record Submission(CommandId id, long basis, long session, Command command
         int end = bytes.length - Integer.BYTES;
         if (end < 1
                 || bytes.length > MAX_BYTES
-                || new WireReader(bytes, end, Integer.BYTES).getInt() != checksum(bytes, end)) {
+                || new WireReader(bytes, end, Integer.BYTES).getInt() != Checksum.of(bytes, 0, end)) {
             throw new MalformedException("a command of " + bytes.length + " bytes with a wrong checksum or length");
         }
         WireReader in = new WireReader(bytes, 0, end);
@@ -70,11 +70,5 @@ public record Submission(CommandId id, long basis, long session, Command command
             hash = (hash ^ (out.array()[i] & 0xFF)) * 0x100000001B3L;
         }
         return hash;
-    }
-
-    private static int checksum(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 }

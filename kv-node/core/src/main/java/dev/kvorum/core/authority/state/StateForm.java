@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.state;
 
+import dev.kvorum.core.wire.Checksum;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Texts;
@@ -17,7 +18,6 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.zip.CRC32C;
 
 /**
  * The binary form of the authority's state. It is divided into sections by key, so that a change rewrites only the
@@ -73,9 +73,7 @@ public final class StateForm {
         WireWriter out = new WireWriter();
         out.putByte(VERSION).putVar(index).putVar(term).putVar(sections.size());
         sections.forEach((key, bytes) -> out.putVar(key).putBytes(bytes));
-        CRC32C crc = new CRC32C();
-        crc.update(out.array(), 0, out.size());
-        return out.putInt((int) crc.getValue()).toBytes();
+        return out.putInt(Checksum.of(out.array(), 0, out.size())).toBytes();
     }
 
     /**
@@ -111,9 +109,7 @@ public final class StateForm {
         if (end < 1 || bytes.length > MAX_BYTES) {
             throw new MalformedException("an authority state of " + bytes.length + " bytes");
         }
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, end);
-        if (new WireReader(bytes, end, Integer.BYTES).getInt() != (int) crc.getValue()) {
+        if (new WireReader(bytes, end, Integer.BYTES).getInt() != Checksum.of(bytes, 0, end)) {
             throw new MalformedException("an authority state with a wrong checksum");
         }
         WireReader in = new WireReader(bytes, 0, end);
