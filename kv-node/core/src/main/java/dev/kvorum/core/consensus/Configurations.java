@@ -65,10 +65,6 @@ final class Configurations {
     }
 
     void describe(WireWriter out) {
-        out.putVar(known.size());
-        for (Since since : known) {
-            out.putVar(since.index);
-            since.configuration.write(out);
-        }
+        out.putList(known, since -> since.configuration.write(out.putVar(since.index)));
     }
 }

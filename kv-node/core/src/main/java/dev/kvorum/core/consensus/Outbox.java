@@ -77,9 +77,6 @@ final class Outbox {
     }
 
     void describe(WireWriter out) {
-        out.putVar(held.size());
-        for (Held one : held) {
-            out.putVar(distance(one.opId)).putBytes(ConsensusCodec.encode(one.packet));
-        }
+        out.putList(held, one -> out.putVar(distance(one.opId)).putBytes(ConsensusCodec.encode(one.packet)));
     }
 }

@@ -106,16 +106,8 @@ public record Journal(
     }
 
     public WireWriter write(WireWriter out) {
-        term.write(out).putVar(round).putLong(time).putVar(objects.size());
-        for (StoredObject stored : objects) {
-            stored.key().write(out);
-            out.putBytes(stored.object().encode());
-        }
-        out.putVar(ancestors.size());
-        for (Ancestor ancestor : ancestors) {
-            ancestor.term.write(out).putVar(ancestor.round);
-        }
-        return out;
+        RepairCodec.writeObjects(objects, term.write(out).putVar(round).putLong(time));
+return out.putList(ancestors, each -> each.term.write(out).putVar(each.round));
     }
 
     /** About the size of the encoded journal, and seldom less. */

@@ -59,11 +59,11 @@ final class RepairCodec {
         switch (message) {
             case HashRequest(long id, List<SlotRange> ranges) -> out.putByte(HASH_REQUEST).putLong(id).putList(ranges, range -> range.write(out));
             case HashAnswer(long id, List<Long> hashes) ->
-                writeHashes(hashes, out.putByte(HASH_ANSWER).putLong(id));
+                out.putByte(HASH_ANSWER).putLong(id).putList(hashes, out::putLong);
             case CopyHashRequest(long id, long epoch, SlotRange slots) ->
                 slots.write(out.putByte(COPY_HASH_REQUEST).putLong(id).putVar(epoch));
             case CopyHashAnswer(long id, List<Long> hashes, long horizonMs) -> {
-                writeHashes(hashes, out.putByte(COPY_HASH_ANSWER).putLong(id));
+                out.putByte(COPY_HASH_ANSWER).putLong(id).putList(hashes, out::putLong);
                 out.putVar(horizonMs);
             }
             case FetchRequest request -> {
@@ -71,7 +71,7 @@ final class RepairCodec {
                 request.slots().write(out);
                 writeKey(request.after(), out);
                 writeKey(request.through(), out);
-                writeHashes(request.held(), out);
+                out.putList(request.held(), out::putLong);
             }
             case FetchAnswer answer -> writeAnswer(answer, out);
         }
@@ -116,10 +116,6 @@ final class RepairCodec {
 
     static @Nullable Key readKey(WireReader in) {
         return in.getByte() == 0 ? null : Key.read(in);
-    }
-
-    private static void writeHashes(List<Long> hashes, WireWriter out) {
-        out.putList(hashes, out::putLong);
     }
 
     private static List<Long> readHashes(WireReader in) {
