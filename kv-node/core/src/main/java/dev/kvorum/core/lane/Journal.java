@@ -70,7 +70,7 @@ public record Journal(
     }
 
     Journal readSenders(WireReader in) {
-        List<Sender> read = in.getList(Long.BYTES, _ -> readSender(in));
+        List<Sender> read = in.getList(Long.BYTES, Journal::readSender);
         return new Journal(term, round, time, objects, ancestors, read, patches);
     }
 

@@ -87,12 +87,12 @@ public sealed interface JobChange {
             }
             case Complain(var id, var why) -> why.write(out.putByte(3).putText(id));
             case Close(var id, var expired, long atMs) ->
-                Jobs.writeIds(expired, out.putByte(4).putText(id)).putVar(atMs);
+                out.putByte(4).putText(id).putList(expired, out::putText).putVar(atMs);
             case Fail(var id, var why, long atMs) -> {
                 why.write(out.putByte(5).putText(id));
                 out.putVar(atMs);
             }
-            case Forget(var ids) -> Jobs.writeIds(ids, out.putByte(6));
+            case Forget(var ids) -> out.putByte(6).putList(ids, out::putText);
             case Pass(var id, int cut, var stage, var node, var shards) -> {
                 node.write(out.putByte(8).putText(id).putInt(cut).putEnum(stage));
                 JointCut.writeShards(shards, out);
@@ -118,9 +118,9 @@ public sealed interface JobChange {
                         in.getVar());
             case 2 -> new Report(in.getText(), 0, in.getList(6, RangeReport::read));
             case 3 -> new Complain(in.getText(), Setback.read(in));
-            case 4 -> new Close(in.getText(), Jobs.readIds(in), in.getVar());
+            case 4 -> new Close(in.getText(), in.getList(1, WireReader::getText), in.getVar());
             case 5 -> new Fail(in.getText(), Setback.read(in), in.getVar());
-            case 6 -> new Forget(Jobs.readIds(in));
+            case 6 -> new Forget(in.getList(1, WireReader::getText));
             case 7 -> new Report(in.getText(), in.getInt(), in.getList(6, RangeReport::read));
             case 8 -> new Pass(in.getText(), in.getInt(), readStage(in), NodeId.read(in), JointCut.readShards(in));
             case 9 -> new Retake(in.getText(), in.getInt(), readStage(in), in.getShort(), in.getText(), in.getVar());

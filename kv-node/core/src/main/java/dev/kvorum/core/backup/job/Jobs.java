@@ -138,7 +138,7 @@ public record Jobs(
         out.putList(reports.values(), each -> each.write(out));
         out.putList(all, each -> each.write(out));
         out.putList(ranges, each -> each.write(out));
-        writeIds(condemned, out).putByte(needsFull ? 1 : 0).putVar(ended);
+        out.putList(condemned, out::putText).putByte(needsFull ? 1 : 0).putVar(ended);
         // Builds below feature level 16 expect the end here.
         if (!cut.equals(JointCut.NONE)) {
             cut.write(out);
@@ -153,17 +153,9 @@ public record Jobs(
                 in.getList(16, Job::read),
                 in.getList(4, SlotRange::read),
                 reports,
-                readIds(in),
+                in.getList(1, WireReader::getText),
                 in.getByte() != 0,
                 in.getVar(),
                 in.remaining() == 0 ? JointCut.NONE : JointCut.read(in));
-    }
-
-    static WireWriter writeIds(List<String> ids, WireWriter out) {
-        return out.putList(ids, out::putText);
-    }
-
-    static List<String> readIds(WireReader in) {
-        return in.getList(1, WireReader::getText);
     }
 }

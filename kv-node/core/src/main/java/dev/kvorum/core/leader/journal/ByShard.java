@@ -31,8 +31,4 @@ public final class ByShard<V> {
     public List<V> values() {
         return values;
     }
-
-    boolean isEmpty() {
-        return values.isEmpty();
-    }
 }

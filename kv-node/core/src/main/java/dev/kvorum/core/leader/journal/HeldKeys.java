@@ -196,7 +196,7 @@ public final class HeldKeys {
     }
 
     /** Whether rule 7 has ended for the slot. */
-    boolean isCaughtUp(int slot) {
+    public boolean isCaughtUp(int slot) {
         return caughtUp.get(slot);
     }
 

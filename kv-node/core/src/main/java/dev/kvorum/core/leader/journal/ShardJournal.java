@@ -101,11 +101,6 @@ public final class ShardJournal {
         return rounds.decidedTime();
     }
 
-    /** Whether rule 7 has ended for the slot. */
-    public boolean isCaughtUp(int slot) {
-        return keys.isCaughtUp(slot);
-    }
-
     /** While this holds, a page must be loaded before it is changed, or an old patch would follow the change. */
     public boolean hasAdoptedPatches() {
         return !adopted.isEmpty();

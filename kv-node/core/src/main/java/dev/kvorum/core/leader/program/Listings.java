@@ -103,7 +103,7 @@ final class Listings {
         if (job.endIfAnswered()) {
             return;
         }
-        if (journal.isCaughtUp(job.key().slot())) {
+        if (journal.keys.isCaughtUp(job.key().slot())) {
             restart.accept(job);
         } else if (!job.prolongUpTo(MAX_WAIT_MS)) {
             job.answer(Failed.notApplied(

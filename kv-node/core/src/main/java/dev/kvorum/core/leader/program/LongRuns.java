@@ -197,7 +197,7 @@ public final class LongRuns {
             return false;
         }
         catchUpUntilMs = catchUpUntilMs == 0 ? here.nowMs() + CATCH_UP_MS : catchUpUntilMs;
-        return here.nowMs() < catchUpUntilMs || journal.isCaughtUp(job.key().slot());
+        return here.nowMs() < catchUpUntilMs || journal.keys.isCaughtUp(job.key().slot());
     }
 
     /** Returns true if the request's changes must be discarded. It then runs again when its slot is free. */
@@ -245,7 +245,7 @@ public final class LongRuns {
         job.prolong();
         if (job.mode == LeaderRequest.Mode.SPILLING
                 && here.nowMs() < catchUpUntilMs
-                && !journal.isCaughtUp(job.key().slot())) {
+                && !journal.keys.isCaughtUp(job.key().slot())) {
             // The next load of its key compares the hashes again.
             job.keys.reset();
             lock.restsUntilMs = here.nowMs() + LONG_MS;
@@ -268,7 +268,7 @@ public final class LongRuns {
 
     private EnumSet<LongRun.Need> needs(LeaderRequest job) {
         EnumSet<LongRun.Need> needs = EnumSet.noneOf(LongRun.Need.class);
-        if (journal.isCaughtUp(job.key().slot())) {
+        if (journal.keys.isCaughtUp(job.key().slot())) {
             needs.add(LongRun.Need.READ_STORE);
             if (here.table().has(Feature.SPILLING)
                     && here.table().has(Feature.LONG_PROGRAMS)
