@@ -134,6 +134,8 @@ final class Log {
     }
 
     void describe(WireWriter out) {
-        out.putVar(base.index()).putVar(base.term()).putList(entries, entry -> out.putVar(entry.term()).putInt(entry.checksum()));
+        out.putVar(base.index())
+                .putVar(base.term())
+                .putList(entries, entry -> out.putVar(entry.term()).putInt(entry.checksum()));
     }
 }

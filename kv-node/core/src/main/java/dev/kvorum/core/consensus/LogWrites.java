@@ -58,6 +58,7 @@ final class LogWrites {
     }
 
     void describe(long lastOp, WireWriter out) {
-        out.putVar(durable).putList(pending, write -> out.putVar(lastOp - write.opId).putVar(write.throughIndex));
+        out.putVar(durable)
+                .putList(pending, write -> out.putVar(lastOp - write.opId).putVar(write.throughIndex));
     }
 }

@@ -1,17 +1,15 @@
 package dev.kvorum.core.consensus;
 
-import java.util.function.Predicate;
-import dev.kvorum.core.consensus.packet.ConsensusMessage.StandNow;
-import dev.kvorum.core.consensus.log.ConfigurationChange;
-import dev.kvorum.core.consensus.ConsensusInput.Request;
-import dev.kvorum.core.consensus.ConsensusInput.Read;
-import dev.kvorum.core.consensus.ConsensusInput.Propose;
-import dev.kvorum.core.consensus.ConsensusInput.HandOver;
-import dev.kvorum.core.consensus.ConsensusInput.Change;
-import dev.kvorum.core.consensus.ConsensusEffect.Refused;
 import dev.kvorum.core.consensus.ConsensusEffect.Accepted;
+import dev.kvorum.core.consensus.ConsensusEffect.Refused;
+import dev.kvorum.core.consensus.ConsensusInput.Change;
 import dev.kvorum.core.consensus.ConsensusInput.ChunkLoaded;
+import dev.kvorum.core.consensus.ConsensusInput.HandOver;
+import dev.kvorum.core.consensus.ConsensusInput.Propose;
+import dev.kvorum.core.consensus.ConsensusInput.Read;
+import dev.kvorum.core.consensus.ConsensusInput.Request;
 import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.ConfigurationChange;
 import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.consensus.log.Position;
 import dev.kvorum.core.consensus.log.ReplicaId;
@@ -20,12 +18,14 @@ import dev.kvorum.core.consensus.packet.ConsensusMessage.ChunkTaken;
 import dev.kvorum.core.consensus.packet.ConsensusMessage.Heartbeat;
 import dev.kvorum.core.consensus.packet.ConsensusMessage.HeartbeatReply;
 import dev.kvorum.core.consensus.packet.ConsensusMessage.Mismatch;
+import dev.kvorum.core.consensus.packet.ConsensusMessage.StandNow;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -322,7 +322,6 @@ final class RaftLeader {
     final class RaftRequests {
 
         private static final Refusal.Busy HANDING_OVER = new Refusal.Busy("the lead is handed over");
-
 
         /**
          * The voter to which this leader is handing leadership over; null when it is not. Proposals are refused meanwhile,

@@ -107,7 +107,7 @@ public record Journal(
 
     public WireWriter write(WireWriter out) {
         RepairCodec.writeObjects(objects, term.write(out).putVar(round).putLong(time));
-return out.putList(ancestors, each -> each.term.write(out).putVar(each.round));
+        return out.putList(ancestors, each -> each.term.write(out).putVar(each.round));
     }
 
     /** About the size of the encoded journal, and seldom less. */

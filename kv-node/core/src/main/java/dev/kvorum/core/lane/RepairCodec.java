@@ -57,7 +57,8 @@ final class RepairCodec {
 
     static void write(Comparing message, WireWriter out) {
         switch (message) {
-            case HashRequest(long id, List<SlotRange> ranges) -> out.putByte(HASH_REQUEST).putLong(id).putList(ranges, range -> range.write(out));
+            case HashRequest(long id, List<SlotRange> ranges) ->
+                out.putByte(HASH_REQUEST).putLong(id).putList(ranges, range -> range.write(out));
             case HashAnswer(long id, List<Long> hashes) ->
                 out.putByte(HASH_ANSWER).putLong(id).putList(hashes, out::putLong);
             case CopyHashRequest(long id, long epoch, SlotRange slots) ->
@@ -100,7 +101,13 @@ final class RepairCodec {
             case COPY_HASH_REQUEST -> new CopyHashRequest(id, in.getVar(), SlotRange.read(in));
             case COPY_HASH_ANSWER -> new CopyHashAnswer(id, in.getList(Long.BYTES, WireReader::getLong), in.getVar());
             case FETCH_REQUEST ->
-                new FetchRequest(id, in.getVar(), SlotRange.read(in), readKey(in), readKey(in), in.getList(Long.BYTES, WireReader::getLong));
+                new FetchRequest(
+                        id,
+                        in.getVar(),
+                        SlotRange.read(in),
+                        readKey(in),
+                        readKey(in),
+                        in.getList(Long.BYTES, WireReader::getLong));
             case FETCH_ANSWER -> new FetchAnswer(id, readObjects(in), readKey(in), 0);
             case FETCH_ANSWER_WITH_HORIZON -> new FetchAnswer(id, readObjects(in), readKey(in), in.getVar());
             default -> throw new MalformedException("message kind " + kind);

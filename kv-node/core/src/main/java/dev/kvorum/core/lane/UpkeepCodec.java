@@ -39,9 +39,7 @@ final class UpkeepCodec {
                 out.putByte(FOR_BROKER).putLong(message.id()).putBytes(encoded);
             case CacheNews news -> {
                 out.putByte(CACHE_NEWS).putLong(news.id()).putVar(news.bucket());
-                out.putVar(news.bytes())
-                        .putVar(news.evictedKeys())
-                        .putList(news.usedKeys(), out::putInt);
+                out.putVar(news.bytes()).putVar(news.evictedKeys()).putList(news.usedKeys(), out::putInt);
             }
             case KeepHint hint -> {
                 hint.replica().write(out.putByte(KEEP_HINT).putLong(hint.id()));
@@ -80,11 +78,7 @@ final class UpkeepCodec {
             case SWEEP_DONE -> new SweepDone(id, readKeys(in));
             case CACHE_NEWS ->
                 new CacheNews(
-                        id,
-                        (int) in.getVar(),
-                        in.getVar(),
-                        in.getVar(),
-                        in.getList(Integer.BYTES, WireReader::getInt));
+                        id, (int) in.getVar(), in.getVar(), in.getVar(), in.getList(Integer.BYTES, WireReader::getInt));
             case FOR_BROKER -> new ReplicationMessage.ForBroker(in.getBytes());
             case WatchCodec.KIND -> WatchCodec.read(id, in);
             default -> RepairCodec.read(kind, id, in);

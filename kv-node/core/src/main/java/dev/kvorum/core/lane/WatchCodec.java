@@ -85,11 +85,7 @@ final class WatchCodec {
             case UNANSWERED -> new FromLeader(id, in.getEnum(Unanswered.values()));
             case READ_STATES -> new ReadStates(id, in.getVar(), readPoll(in));
             case STATES ->
-                new States(
-                        id,
-                        in.getList(Long.BYTES, _ -> readState(in)),
-                        RepairCodec.readKey(in),
-                        in.getVar());
+                new States(id, in.getList(Long.BYTES, _ -> readState(in)), RepairCodec.readKey(in), in.getVar());
             case NO_STATES -> new NoStates(id);
             case COUNT_REPLICAS ->
                 new ToLeader(

@@ -75,20 +75,21 @@ public record ClientRequest(
      * with {@link ErrorCode#VALUE_TOO_LARGE}, so that the outcome of a write never depends on a read beside it.
      */
     public ClientRequest joined() {
-return withUse(Use.JOINED);
-}
+        return withUse(Use.JOINED);
+    }
 
     /**
      * Marks a try of a blocking command. If it has had to wait for its shard's home, it is answered with
      * {@link ClientReply.Failed#HANDED_BACK} instead of being routed again, because its client may have left meanwhile.
      */
     public ClientRequest asTry() {
-return withUse(Use.TRY);
-}
+        return withUse(Use.TRY);
+    }
 
-private ClientRequest withUse(Use other) {
-return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, other, replyBytes);
-}
+    private ClientRequest withUse(Use other) {
+        return new ClientRequest(
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, other, replyBytes);
+    }
 
     public boolean isTry() {
         return use == Use.TRY;

@@ -192,7 +192,8 @@ public final class RequestCodec {
                     && call.keys().getFirst().equals(key);
             steps.add(new Step(isNamed ? ((Operation.Call) operation).keys().getFirst() : key, operation));
         }
-        List<Watched> watched = in.getList(4, _ -> new Watched(Key.read(in), in.getLong(), in.getByte() != 0, in.getVar()));
+        List<Watched> watched =
+                in.getList(4, _ -> new Watched(Key.read(in), in.getLong(), in.getByte() != 0, in.getVar()));
         return new Operation.Program(steps, watched, in.getEnum(Operation.Program.OnUnmet.values()));
     }
 

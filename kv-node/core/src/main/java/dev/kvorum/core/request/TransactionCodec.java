@@ -88,8 +88,7 @@ final class TransactionCodec {
     static TransactionAnswer readAnswer(WireReader in) {
         int tag = in.getByte();
         return switch (tag) {
-            case LOCKED ->
-                new Locked(in.getLong(), in.getLong(), in.getLong(), in.getList(1, Changes::readObject));
+            case LOCKED -> new Locked(in.getLong(), in.getLong(), in.getLong(), in.getList(1, Changes::readObject));
             case DONE -> new Done(SlotRange.read(in));
             case STATUS -> in.getEnum(Status.values());
             default -> throw new MalformedException("transaction answer " + tag);

@@ -173,7 +173,8 @@ public sealed interface Answer {
             case BigNumber(String digits) -> out.putByte('(').putText(digits);
             case Verbatim(String format, Bulk text) ->
                 out.putByte('=').putText(format).putBytes(text.bytes());
-            case Streamed it -> out.putByte('>')
+            case Streamed it ->
+                out.putByte('>')
                         .putByte(it.type)
                         .putVar(it.count)
                         .putVar(it.skippedBytes)

@@ -73,10 +73,7 @@ public record Bootstrap(
 
         private static Origin read(WireReader in) {
             return new Origin(
-                    in.getList(1, WireReader::getText),
-                    in.getText(),
-                    in.getList(1, WireReader::getText),
-                    in.getVar());
+                    in.getList(1, WireReader::getText), in.getText(), in.getList(1, WireReader::getText), in.getVar());
         }
 
         private void write(WireWriter out) {

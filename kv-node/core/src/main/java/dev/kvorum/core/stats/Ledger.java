@@ -36,8 +36,7 @@ public final class Ledger {
         }
 
         public static Entry read(WireReader in) {
-            return new Entry(
-                    in.getText(), in.getVar(), Counters.read(in), in.getList(1, WireReader::getText));
+            return new Entry(in.getText(), in.getVar(), Counters.read(in), in.getList(1, WireReader::getText));
         }
 
         /** The node whose process has counted this; null for other entries. */

@@ -5,7 +5,6 @@ import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Base64;
-import java.util.zip.CRC32C;
 
 /**
  * The opaque text that a client gets with each answer and sends back with its next request. It says which writes to one

@@ -6,7 +6,6 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 /**
  * The binary form of a {@link KvObject}: format number (1 byte), version, number of siblings, each sibling, CRC32C of
@@ -88,7 +87,8 @@ final class KvObjectCodec {
     static boolean isIntact(byte[] bytes, int offset, int length) {
         int covered = length - CHECKSUM_BYTES;
         return covered >= 0
-                && Checksum.of(bytes, offset, covered) == new WireReader(bytes, offset + covered, CHECKSUM_BYTES).getInt();
+                && Checksum.of(bytes, offset, covered)
+                        == new WireReader(bytes, offset + covered, CHECKSUM_BYTES).getInt();
     }
 
     static KvObject decode(byte[] bytes) {

@@ -1,13 +1,13 @@
 package dev.kvorum.core.wire;
 
-import java.util.function.Function;
-import java.util.List;
-import java.util.ArrayList;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * Reads what {@link WireWriter} wrote. Every length is checked against what is left before anything is allocated.
@@ -105,16 +105,16 @@ public final class WireReader {
     }
 
     /** Reads what {@link WireWriter#putList} wrote. The count is checked as in {@link #getCount}. */
-public <T> List<T> getList(int leastBytesEach, Function<WireReader, T> element) {
-int count = getCount(leastBytesEach);
-List<T> elements = new ArrayList<>(count);
-for (int i = 0; i < count; i++) {
-elements.add(element.apply(this));
-}
-return elements;
-}
+    public <T> List<T> getList(int leastBytesEach, Function<WireReader, T> element) {
+        int count = getCount(leastBytesEach);
+        List<T> elements = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            elements.add(element.apply(this));
+        }
+        return elements;
+    }
 
-public byte[] getRaw(int length) {
+    public byte[] getRaw(int length) {
         need(length);
         byte[] copy = Arrays.copyOfRange(bytes, position, position + length);
         position += length;

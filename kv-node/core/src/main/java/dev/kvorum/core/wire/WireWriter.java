@@ -1,12 +1,12 @@
 package dev.kvorum.core.wire;
 
-import java.util.function.Consumer;
-import java.util.Collection;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.function.Consumer;
 
 /**
  * Writes values into an array that grows as needed. {@link #reset} keeps the array for the next use. Not thread-safe.
@@ -101,13 +101,13 @@ public final class WireWriter {
     }
 
     /** Appends the count, and then lets {@code write} append each element. */
-public <T> WireWriter putList(Collection<T> elements, Consumer<? super T> write) {
-putVar(elements.size());
-elements.forEach(write);
-return this;
-}
+    public <T> WireWriter putList(Collection<T> elements, Consumer<? super T> write) {
+        putVar(elements.size());
+        elements.forEach(write);
+        return this;
+    }
 
-/** Appends the text in UTF-8, preceded by its length in bytes. */
+    /** Appends the text in UTF-8, preceded by its length in bytes. */
     public WireWriter putText(String text) {
         return putBytes(text.getBytes(StandardCharsets.UTF_8));
     }

@@ -61,7 +61,8 @@ public sealed interface CommandResult {
                 out.putEnum(state).putVar(epoch);
             }
             case SessionOpened(long number) -> out.putByte(2).putVar(number);
-            case LossAccepted(int shard, List<NodeId> without) -> out.putByte(3).putVar(shard).putList(without, node -> node.write(out));
+            case LossAccepted(int shard, List<NodeId> without) ->
+                out.putByte(3).putVar(shard).putList(without, node -> node.write(out));
             case Refused(RefusalCode code, String detail) ->
                 out.putByte(4).putEnum(code).putText(detail);
             case UserKept(long revision) -> out.putByte(5).putVar(revision);

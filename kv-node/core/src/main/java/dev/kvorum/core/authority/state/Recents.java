@@ -53,7 +53,8 @@ public record Recents(long floor, List<Recent> latest) {
 
     static Recents read(WireReader in) {
         long floor = in.getVar();
-        List<Recent> latest = in.getList(CommandId.BYTES + 11,
+        List<Recent> latest = in.getList(
+                CommandId.BYTES + 11,
                 wire -> new Recent(CommandId.read(wire), wire.getVar(), wire.getLong(), CommandResult.read(wire)));
         if (latest.size() > MAX) {
             throw new MalformedException(latest.size() + " remembered commands, at most " + MAX);

@@ -108,7 +108,7 @@ public record RingHistory(
 
     byte[] encode() {
         WireWriter out = new WireWriter();
-out.putList(changes, change -> change.write(out));
+        out.putList(changes, change -> change.write(out));
         target.write(out);
         out.putByte(
                 splits + (silent.isEmpty() ? 0 : HAS_SILENT) + (target.busiest().isEmpty() ? 0 : HAS_BUSIEST));

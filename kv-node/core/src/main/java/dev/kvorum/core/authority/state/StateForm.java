@@ -1,12 +1,12 @@
 package dev.kvorum.core.authority.state;
 
-import dev.kvorum.core.wire.Checksum;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Texts;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.Checksum;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;

@@ -110,12 +110,7 @@ public sealed interface JobChange {
         return switch (kind) {
             case 0 -> new Ask(in.getText(), JobOrder.read(in), in.getVar());
             case 1 ->
-                new Open(
-                        in.getText(),
-                        in.getVar(),
-                        Subject.read(in),
-                        in.getList(4, SlotRange::read),
-                        in.getVar());
+                new Open(in.getText(), in.getVar(), Subject.read(in), in.getList(4, SlotRange::read), in.getVar());
             case 2 -> new Report(in.getText(), 0, in.getList(6, RangeReport::read));
             case 3 -> new Complain(in.getText(), Setback.read(in));
             case 4 -> new Close(in.getText(), in.getList(1, WireReader::getText), in.getVar());

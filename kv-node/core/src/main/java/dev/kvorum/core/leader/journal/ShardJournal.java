@@ -1,15 +1,11 @@
 package dev.kvorum.core.leader.journal;
 
-import org.jspecify.annotations.Nullable;
-import java.util.ArrayDeque;
-import dev.kvorum.core.version.Kind;
-import dev.kvorum.core.ring.Feature;
-import dev.kvorum.core.lane.Patch;
-import dev.kvorum.core.lane.PartialRound;
 import dev.kvorum.core.lane.Evicting;
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.PartialRound;
+import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.state.LaneState;
@@ -17,15 +13,19 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Growth;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The journal of one shard in one term. It wins the election, takes changes through {@link #offer}, gets their rounds
@@ -463,7 +463,7 @@ public final class ShardJournal {
         private @Nullable Held loading;
         private boolean hasMemory;
 
-        StagedPublication( StoredObject commit) {
+        StagedPublication(StoredObject commit) {
             this.commit = commit;
             this.reader = new StagedChange.Reader(commit);
             this.unread = new ArrayDeque<>(StagedChange.chunksOf(commit));

@@ -197,7 +197,8 @@ public final class LongRuns {
             return false;
         }
         catchUpUntilMs = catchUpUntilMs == 0 ? here.nowMs() + CATCH_UP_MS : catchUpUntilMs;
-        return here.nowMs() < catchUpUntilMs || journal.keys.isCaughtUp(job.key().slot());
+        return here.nowMs() < catchUpUntilMs
+                || journal.keys.isCaughtUp(job.key().slot());
     }
 
     /** Returns true if the request's changes must be discarded. It then runs again when its slot is free. */

@@ -1,6 +1,5 @@
 package dev.kvorum.core.leader.transaction;
 
-import dev.kvorum.core.leader.transaction.Convoys.Convoy;
 import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.ReplicationEffect;
@@ -12,6 +11,7 @@ import dev.kvorum.core.leader.journal.Offer;
 import dev.kvorum.core.leader.journal.ShardJournal;
 import dev.kvorum.core.leader.program.LongRun;
 import dev.kvorum.core.leader.request.LeaderRequest;
+import dev.kvorum.core.leader.transaction.Convoys.Convoy;
 import dev.kvorum.core.redis.tree.ReadAhead;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.AttemptId;

@@ -1,19 +1,18 @@
 package dev.kvorum.core.leader.transaction;
 
-import org.jspecify.annotations.Nullable;
-import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.leader.program.LongRun;
-import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Bounds;
+import dev.kvorum.core.command.Effort;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.leader.journal.Leadership;
 import dev.kvorum.core.leader.journal.ShardJournal;
+import dev.kvorum.core.leader.program.LongRun;
 import dev.kvorum.core.leader.request.LeaderRequest;
 import dev.kvorum.core.leader.request.RequestState;
 import dev.kvorum.core.request.AttemptId;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests across slots that one leader coordinates. Writes with the same first key would only wait for each
@@ -220,7 +220,8 @@ final class Convoys {
                 "the shards of a request across slots did not answer in time: look for a busy or slow node");
 
         static final Failed TOO_MANY = Failed.notApplied(
-                ErrorCode.OVERLOADED, "the request waited too long behind other requests across slots: send fewer at once");
+                ErrorCode.OVERLOADED,
+                "the request waited too long behind other requests across slots: send fewer at once");
 
         final List<LeaderRequest> members;
         final Key first;
@@ -248,7 +249,7 @@ final class Convoys {
         private long longUntilMs = Long.MIN_VALUE;
         private long behindLongUntilMs = Long.MIN_VALUE;
 
-        Convoy( List<LeaderRequest> members, boolean headsQueue) {
+        Convoy(List<LeaderRequest> members, boolean headsQueue) {
             this.members = members;
             this.first = members.getFirst().key();
             this.headsQueue = headsQueue;
@@ -313,7 +314,8 @@ final class Convoys {
             members.forEach(LeaderRequest::releaseMemory);
             lane.convoyMemory.release(this);
             // Convoys that have hindered each other must not return together.
-            beginsAtMs = here.nowMs() + 1 + Math.floorMod(here.nextId(), Math.min(MAX_PAUSE_MS, PAUSE_MS * attempts) + 1);
+            beginsAtMs =
+                    here.nowMs() + 1 + Math.floorMod(here.nextId(), Math.min(MAX_PAUSE_MS, PAUSE_MS * attempts) + 1);
         }
 
         /** If a shard stays away, the requests that do not need it must not wait behind those that do. */
@@ -374,7 +376,8 @@ final class Convoys {
                     .mapToLong(operation -> 2 * operation.sizeBytes() + (long) STEP_BYTES * operation.weight())
                     .sum();
             runBytes = Math.clamp(Math.max(wantedBytes, bounds.isWide() ? 4 * runBytes : guess), BRIEF_BYTES, maxBytes);
-            bounds = new Bounds(Bounds.Width.WIDE, runBytes, here.charges.memory().programBytes());
+            bounds = new Bounds(
+                    Bounds.Width.WIDE, runBytes, here.charges.memory().programBytes());
             return true;
         }
 
@@ -393,19 +396,19 @@ final class Convoys {
         }
 
         /** The next convoy could get no locks before this round is decided, and grows meanwhile. */
-    void onCommitted(long round) {
-    active.remove(this);
-    lane.convoyMemory.onEnded(this);
-    committed.add(new Committed(this, round));
-    }
+        void onCommitted(long round) {
+            active.remove(this);
+            lane.convoyMemory.onEnded(this);
+            committed.add(new Committed(this, round));
+        }
 
         void end() {
             active.remove(this);
-    lane.convoyMemory.onEnded(this);
-    if (headsQueue) {
-    free.add(first);
-    leadership.becomeDue();
-    }
+            lane.convoyMemory.onEnded(this);
+            if (headsQueue) {
+                free.add(first);
+                leadership.becomeDue();
+            }
         }
 
         void onTick() {

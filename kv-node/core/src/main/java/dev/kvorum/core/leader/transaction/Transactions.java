@@ -1,6 +1,5 @@
 package dev.kvorum.core.leader.transaction;
 
-import dev.kvorum.core.leader.transaction.Convoys.Convoy;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.state.LaneState;
@@ -9,6 +8,7 @@ import dev.kvorum.core.leader.program.LongRuns;
 import dev.kvorum.core.leader.request.LeaderRequest;
 import dev.kvorum.core.leader.request.Replies;
 import dev.kvorum.core.leader.request.Requests;
+import dev.kvorum.core.leader.transaction.Convoys.Convoy;
 import dev.kvorum.core.request.AttemptId;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionAnswer.Status;

@@ -1,45 +1,5 @@
 package dev.kvorum.core.node.lane;
 
-import org.jspecify.annotations.Nullable;
-import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.lane.state.LocalObjects.Sweeper;
-import dev.kvorum.core.lane.state.LocalObjects.Modification;
-import dev.kvorum.core.lane.state.LocalObjects.Merge;
-import dev.kvorum.core.lane.state.LocalObjects.Look;
-import dev.kvorum.core.lane.state.LocalObjects.ClientWrite;
-import dev.kvorum.core.lane.state.AfterStore;
-import dev.kvorum.core.ring.ShardEntry;
-import dev.kvorum.core.lane.state.Claim;
-import dev.kvorum.core.lane.WatchMessage;
-import dev.kvorum.core.lane.ReplicationMessage.Yielded;
-import dev.kvorum.core.lane.ReplicationMessage.Yield;
-import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
-import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
-import dev.kvorum.core.lane.ReplicationMessage.Upkeep;
-import dev.kvorum.core.lane.ReplicationMessage.Sweeping;
-import dev.kvorum.core.lane.ReplicationMessage.Same;
-import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
-import dev.kvorum.core.lane.ReplicationMessage.Refused;
-import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
-import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
-import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
-import dev.kvorum.core.lane.ReplicationMessage.Probe;
-import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
-import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
-import dev.kvorum.core.lane.ReplicationMessage.NotHome;
-import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
-import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
-import dev.kvorum.core.lane.ReplicationMessage.HintKept;
-import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
-import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
-import dev.kvorum.core.lane.ReplicationMessage.HandOver;
-import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
-import dev.kvorum.core.lane.ReplicationMessage.Forward;
-import dev.kvorum.core.lane.ReplicationMessage.Comparing;
-import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
-import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
-import dev.kvorum.core.lane.LeaderMessage.Confirm;
-import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.eviction.Eviction;
@@ -47,6 +7,9 @@ import dev.kvorum.core.explain.Explanations;
 import dev.kvorum.core.feed.Watching;
 import dev.kvorum.core.handoff.Hints;
 import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.LeaderMessage.Confirm;
+import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationEffect;
@@ -70,15 +33,49 @@ import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.lane.ReplicationInput.Tick;
 import dev.kvorum.core.lane.ReplicationInput.WasAway;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
+import dev.kvorum.core.lane.ReplicationMessage.Comparing;
+import dev.kvorum.core.lane.ReplicationMessage.Forward;
+import dev.kvorum.core.lane.ReplicationMessage.Forwarded;
+import dev.kvorum.core.lane.ReplicationMessage.HandOver;
+import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
+import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.HintKept;
+import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
+import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
+import dev.kvorum.core.lane.ReplicationMessage.NotHome;
+import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationMessage.Probe;
+import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.ReplicationMessage.Refused;
+import dev.kvorum.core.lane.ReplicationMessage.Refused.Reason;
+import dev.kvorum.core.lane.ReplicationMessage.Same;
+import dev.kvorum.core.lane.ReplicationMessage.Sweeping;
+import dev.kvorum.core.lane.ReplicationMessage.Upkeep;
+import dev.kvorum.core.lane.ReplicationMessage.WriteAck;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.lane.ReplicationMessage.Yield;
+import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.lane.WatchMessage;
+import dev.kvorum.core.lane.state.AfterStore;
+import dev.kvorum.core.lane.state.Claim;
 import dev.kvorum.core.lane.state.Claims;
 import dev.kvorum.core.lane.state.Clocks;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.Links;
 import dev.kvorum.core.lane.state.LiveView;
 import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.lane.state.LocalObjects.ClientWrite;
+import dev.kvorum.core.lane.state.LocalObjects.Look;
+import dev.kvorum.core.lane.state.LocalObjects.Merge;
+import dev.kvorum.core.lane.state.LocalObjects.Modification;
+import dev.kvorum.core.lane.state.LocalObjects.Sweeper;
 import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.lane.state.Settling;
 import dev.kvorum.core.lane.state.Table;
@@ -98,7 +95,9 @@ import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.replication.Agreement;
 import dev.kvorum.core.replication.Coordinator;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.step.Machine;
 import dev.kvorum.core.turn.Background;
 import dev.kvorum.core.turn.Scheduler;
@@ -109,6 +108,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The machine of one {@link Lane}. It both coordinates client requests for the lane's shards and acts as their replica.
@@ -692,7 +692,6 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
 
     /** Dispatches the results of reading and writing objects in the local store to the component that asked. */
     private final class ObjectRouting implements LocalObjects.Listener {
-
 
         @Override
         public void onTurn(Modification modification, KvObject object) {

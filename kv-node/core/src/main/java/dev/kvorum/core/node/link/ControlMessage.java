@@ -52,11 +52,10 @@ public sealed interface ControlMessage {
     record Neighbours(List<RingNode> nodes) implements ControlMessage {
         private static Neighbours read(WireReader in) {
             try {
-return new Neighbours(in.getList(NodeId.BYTES, RingNode::read));
+                return new Neighbours(in.getList(NodeId.BYTES, RingNode::read));
             } catch (IllegalArgumentException invalid) {
                 throw new MalformedException("neighbours: " + invalid.getMessage());
             }
-            
         }
     }
 

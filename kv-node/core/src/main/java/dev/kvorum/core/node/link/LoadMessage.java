@@ -21,7 +21,8 @@ public sealed interface LoadMessage {
     default void write(WireWriter out) {
         switch (this) {
             case Question(long id) -> out.putByte(1).putVar(id);
-            case Requests(long id, List<Long> byShard) -> out.putByte(2).putVar(id).putList(byShard, out::putVar);
+            case Requests(long id, List<Long> byShard) ->
+                out.putByte(2).putVar(id).putList(byShard, out::putVar);
         }
     }
 

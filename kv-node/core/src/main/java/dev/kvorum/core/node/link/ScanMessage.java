@@ -126,11 +126,7 @@ public sealed interface ScanMessage {
                                 in.getBytes(),
                                 ScanPosition.read(in),
                                 in.getShort()));
-            case 1 ->
-                new Listed(
-                        id,
-                        ScanPosition.read(in),
-                        in.getList(2, Key::read));
+            case 1 -> new Listed(id, ScanPosition.read(in), in.getList(2, Key::read));
             case 2 -> new Declined(id);
             default -> throw new MalformedException("unknown kind of scan message " + kind);
         };

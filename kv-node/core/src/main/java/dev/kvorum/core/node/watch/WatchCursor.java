@@ -41,7 +41,7 @@ public record WatchCursor(List<Long> revisions) {
     public String text(String clusterId, Selection selection) {
         long least = Collections.min(revisions);
         WireWriter out = new WireWriter().putByte(FORM).putLong(least);
-out.putList(revisions, revision -> out.putVar(revision - least));
+        out.putList(revisions, revision -> out.putVar(revision - least));
         WireWriter covered = new WireWriter().putRaw(out.toBytes()).putText(clusterId);
         selection.write(covered);
         CRC32C checksum = new CRC32C();

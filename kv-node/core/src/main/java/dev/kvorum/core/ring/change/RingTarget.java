@@ -148,7 +148,8 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
         List<NodeId> ids = List.copyOf(nodes.byNode().keySet());
         return new RingTarget(
                 nodes,
-                in.getList(1,
+                in.getList(
+                        1,
                         set -> set.getList(1, replica -> {
                             long position = replica.getVar();
                             Checks.requireRange("replica", position, 0, ids.size() - 1L);
@@ -158,9 +159,7 @@ public record RingTarget(Weights nodes, List<List<NodeId>> table, List<Integer> 
 
     /** Reads what {@link #writeBusiest} has written, which is nothing if the reader is at its end. */
     public RingTarget readBusiest(WireReader in) {
-        return in.remaining() == 0
-                ? this
-                : new RingTarget(nodes, table, in.getList(1, WireReader::getShort));
+        return in.remaining() == 0 ? this : new RingTarget(nodes, table, in.getList(1, WireReader::getShort));
     }
 
     /** Appends nothing if no shard is busy, so that older builds can read the result. */
