@@ -324,8 +324,8 @@ final class RaftLeader {
         private static final Refusal.Busy HANDING_OVER = new Refusal.Busy("the lead is handed over");
 
         /**
-         * The voter to which this leader is handing leadership over; null when it is not. Proposals are refused meanwhile,
-         * because the successor must first have the whole log.
+         * The voter to which this leader is handing leadership over; null when it is not. Proposals are refused
+         * meanwhile, because the successor must first have the whole log.
          */
         private @Nullable ReplicaId successor;
 
@@ -386,11 +386,11 @@ final class RaftLeader {
         /**
          * Why a change of configuration must wait or is impossible; null when it may be appended.
          *
-         * <p>The leader must first have committed an entry of its own term (Ongaro's correction on the raft-dev list, July
-         * 2015). Suppose an earlier leader appended a change, too, and crashed before it was committed. With that change in
-         * its log it may win another election later. Then each of the two leaders can commit entries with a majority of its
-         * own configuration. The two majorities may have no replica in common, so one leader would overwrite what the other
-         * has committed.
+         * <p>The leader must first have committed an entry of its own term (Ongaro's correction on the raft-dev list,
+         * July 2015). Suppose an earlier leader appended a change, too, and crashed before it was committed. With that
+         * change in its log it may win another election later. Then each of the two leaders can commit entries with a
+         * majority of its own configuration. The two majorities may have no replica in common, so one leader would
+         * overwrite what the other has committed.
          */
         private @Nullable Refusal objection(long nowMs, ConfigurationChange change) {
             if (successor != null) {

@@ -97,17 +97,11 @@ final class RepairCodec {
                 yield new PageAnswer(id, shard, readObjects(in), end);
             }
             case HASH_REQUEST -> new HashRequest(id, in.getList(RANGE_BYTES, SlotRange::read));
-            case HASH_ANSWER -> new HashAnswer(id, in.getList(Long.BYTES, WireReader::getLong));
+            case HASH_ANSWER -> new HashAnswer(id, readHashes(in));
             case COPY_HASH_REQUEST -> new CopyHashRequest(id, in.getVar(), SlotRange.read(in));
-            case COPY_HASH_ANSWER -> new CopyHashAnswer(id, in.getList(Long.BYTES, WireReader::getLong), in.getVar());
+            case COPY_HASH_ANSWER -> new CopyHashAnswer(id, readHashes(in), in.getVar());
             case FETCH_REQUEST ->
-                new FetchRequest(
-                        id,
-                        in.getVar(),
-                        SlotRange.read(in),
-                        readKey(in),
-                        readKey(in),
-                        in.getList(Long.BYTES, WireReader::getLong));
+                new FetchRequest(id, in.getVar(), SlotRange.read(in), readKey(in), readKey(in), readHashes(in));
             case FETCH_ANSWER -> new FetchAnswer(id, readObjects(in), readKey(in), 0);
             case FETCH_ANSWER_WITH_HORIZON -> new FetchAnswer(id, readObjects(in), readKey(in), in.getVar());
             default -> throw new MalformedException("message kind " + kind);
@@ -123,6 +117,10 @@ final class RepairCodec {
 
     static @Nullable Key readKey(WireReader in) {
         return in.getByte() == 0 ? null : Key.read(in);
+    }
+
+    private static List<Long> readHashes(WireReader in) {
+        return in.getList(Long.BYTES, WireReader::getLong);
     }
 
     static void writeObjects(List<StoredObject> objects, WireWriter out) {

@@ -446,8 +446,9 @@ public final class ShardJournal {
     }
 
     /**
-     * Reads the chunks of a committed {@link StagedChange} and publishes their objects (rule 25). It makes no difference
-     * which leader has written them. The commit record stays in the journal, and its slot stays closed, until the end.
+     * Reads the chunks of a committed {@link StagedChange} and publishes their objects (rule 25). It makes no
+     * difference which leader has written them. The commit record stays in the journal, and its slot stays closed,
+     * until the end.
      */
     private final class StagedPublication {
 

@@ -604,8 +604,8 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         }
 
         /**
-         * Handles a message that arrives before this node knows the ring. Requests for data are refused at once, so that
-         * their senders do not wait until the deadline.
+         * Handles a message that arrives before this node knows the ring. Requests for data are refused at once, so
+         * that their senders do not wait until the deadline.
          */
         private void refuseUnready(NodeId from, ReplicationMessage message) {
             switch (message) {
