@@ -50,16 +50,13 @@ final class BoardClients {
             Words.of("ZREMRANGEBYRANK", "{q}copy", "10", "70"),
             MANY_KEYS);
 
-    private final World world;
     private final Exchanges exchanges;
     private final Dice dice;
     private final BitSet sums = new BitSet();
     private final int longPerMille;
     private int raises;
-    private boolean isStopped;
 
     BoardClients(World world, Exchanges exchanges, Dice dice) {
-        this.world = world;
         this.exchanges = exchanges;
         this.dice = dice;
         this.longPerMille = world.healing().has(Feature.LONG_PROGRAMS) ? dice.of(0, 30, 90) : 0;
@@ -73,15 +70,11 @@ final class BoardClients {
                 _ -> IntStream.range(0, 3).forEach(_ -> goOn()));
     }
 
-    void stop() {
-        isStopped = true;
-    }
-
     private void goOn() {
-        world.schedule().after(dice.between(0L, 200_000L), () -> {
-            if (!isStopped && dice.chance(100)) {
+        exchanges.later(dice.between(0L, 200_000L), () -> {
+            if (dice.chance(100)) {
                 audit(this::goOn);
-            } else if (!isStopped) {
+            } else {
                 raise();
             }
         });

@@ -2,6 +2,7 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.command.Upload;
 import dev.kvorum.core.redis.tree.ChunkedString;
@@ -46,6 +47,7 @@ final class Exchanges {
     private final Dice dice;
     private int asked;
     private int answered;
+    private boolean isStopped;
 
     Exchanges(World world, ToLongFunction<Key> excusedUntilUs, Dice dice) {
         this(world, new Key(world.leaderBucket(), TAG.getBytes(UTF_8)), excusedUntilUs, dice);
@@ -66,6 +68,24 @@ final class Exchanges {
 
     int answered() {
         return answered;
+    }
+
+    boolean areAllAnswered() {
+        return answered == asked;
+    }
+
+    /** Runs a client's next step after the delay, unless the load has ended by then. */
+    void later(long delayUs, Action step) {
+        world.schedule().after(delayUs, () -> {
+            if (!isStopped) {
+                step.run();
+            }
+        });
+    }
+
+    /** Ends the load. Requests that were sent are still repeated. */
+    void stop() {
+        isStopped = true;
     }
 
     Key key() {

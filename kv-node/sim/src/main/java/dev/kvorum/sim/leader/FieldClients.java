@@ -10,7 +10,6 @@ import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
-import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -20,32 +19,25 @@ final class FieldClients {
 
     private static final String HASH = "{q}fields";
 
-    private final World world;
     private final Exchanges exchanges;
     private final Dice dice;
     private final BitSet lasting = new BitSet();
     private final BitSet missed = new BitSet();
     private int fields;
-    private boolean isStopped;
 
-    FieldClients(World world, Exchanges exchanges, Dice dice) {
-        this.world = world;
+    FieldClients(Exchanges exchanges, Dice dice) {
         this.exchanges = exchanges;
         this.dice = dice;
     }
 
     void begin() {
-        world.schedule().after(dice.between(0L, 400_000L), () -> {
-            if (!isStopped && dice.chance(500)) {
+        exchanges.later(dice.between(0L, 400_000L), () -> {
+            if (dice.chance(500)) {
                 add();
-            } else if (!isStopped) {
+            } else {
                 list();
             }
         });
-    }
-
-    void stop() {
-        isStopped = true;
     }
 
     private void add() {

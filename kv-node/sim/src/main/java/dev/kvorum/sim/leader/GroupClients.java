@@ -2,12 +2,12 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
-import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -25,18 +25,15 @@ final class GroupClients {
 
     private record Delivery(String id, int job) {}
 
-    private final World world;
     private final Exchanges exchanges;
     private final Dice dice;
     private final BitSet deliveredAsNew = new BitSet();
     private final BitSet acknowledged = new BitSet();
     private int jobs;
     private long countedByAcks;
-    private boolean isStopped;
     private boolean isDrained;
 
-    GroupClients(World world, Exchanges exchanges, Dice dice) {
-        this.world = world;
+    GroupClients(Exchanges exchanges, Dice dice) {
         this.exchanges = exchanges;
         this.dice = dice;
     }
@@ -51,16 +48,8 @@ final class GroupClients {
         });
     }
 
-    void stop() {
-        isStopped = true;
-    }
-
-    private void later(Runnable step) {
-        world.schedule().after(dice.between(0L, 300_000L), () -> {
-            if (!isStopped) {
-                step.run();
-            }
-        });
+    private void later(Action step) {
+        exchanges.later(dice.between(0L, 300_000L), step);
     }
 
     private void produce() {

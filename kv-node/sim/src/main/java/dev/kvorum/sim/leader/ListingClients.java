@@ -34,7 +34,6 @@ final class ListingClients {
     private final Exchanges exchanges;
     private final Dice dice;
     private final int[] acknowledged = new int[CLIENTS];
-    private boolean isStopped;
 
     ListingClients(World world, ToLongFunction<Key> excusedUntilUs, Dice dice) {
         List<BucketSettings> buckets = world.document().buckets();
@@ -53,15 +52,11 @@ final class ListingClients {
     }
 
     void stop() {
-        isStopped = true;
+        exchanges.stop();
     }
 
     private void goOn(int client) {
-        world.schedule().after(dice.between(0L, 400_000L), () -> {
-            if (!isStopped) {
-                act(client);
-            }
-        });
+        exchanges.later(dice.between(0L, 400_000L), () -> act(client));
     }
 
     private void act(int client) {
@@ -112,7 +107,7 @@ final class ListingClients {
                 .count();
         if (!exchanges.isExcused() && replicas >= row.majority()) {
             new Patience(world.schedule(), 120_000_000, () -> {})
-                    .until("all listings are answered (L13)", STEP_US, () -> exchanges.answered() == exchanges.asked());
+                    .until("all listings are answered (L13)", STEP_US, exchanges::areAllAnswered);
         }
     }
 }

@@ -42,19 +42,18 @@ final class QueueClients {
     private @Nullable GroupClients group;
     private int jobs;
 
-    private boolean isStopped;
     private boolean isEmpty;
 
     QueueClients(World world, ToLongFunction<Key> excusedUntilUs, Dice dice) {
         this.world = world;
         this.exchanges = new Exchanges(world, excusedUntilUs, dice);
         this.board = new BoardClients(world, exchanges, dice.split());
-        this.strings = new StringClients(world, exchanges, dice.split());
+        this.strings = new StringClients(exchanges, dice.split());
         this.dice = dice;
         // Splitting draws from the dice, which would change the kept seeds of other planted bugs.
         Area area = world.settings().flaws().area();
         this.fields =
-                area == Area.NONE || area == Area.EXPIRY ? new FieldClients(world, exchanges, dice.split()) : null;
+                area == Area.NONE || area == Area.EXPIRY ? new FieldClients(exchanges, dice.split()) : null;
     }
 
     void begin() {
@@ -74,21 +73,13 @@ final class QueueClients {
         // Runs with other planted bugs do without, and so are shorter.
         Area area = world.settings().flaws().area();
         if (area == Area.NONE || area == Area.GROUPS) {
-            group = new GroupClients(world, exchanges, dice.split());
+            group = new GroupClients(exchanges, dice.split());
             group.begin();
         }
     }
 
     void stop() {
-        isStopped = true;
-        if (fields != null) {
-            fields.stop();
-        }
-        board.stop();
-        strings.stop();
-        if (group != null) {
-            group.stop();
-        }
+        exchanges.stop();
     }
 
     int succeeded() {
@@ -96,11 +87,7 @@ final class QueueClients {
     }
 
     private void repeat(Supplier<Words> commands, Consumer<Answer> check) {
-        world.schedule().after(dice.between(0L, 150_000L), () -> {
-            if (!isStopped) {
-                send(commands.get(), check.andThen(_ -> repeat(commands, check)));
-            }
-        });
+        exchanges.later(dice.between(0L, 150_000L), () -> send(commands.get(), check.andThen(_ -> repeat(commands, check))));
     }
 
     private Words push() {
@@ -149,7 +136,7 @@ final class QueueClients {
             return;
         }
         Patience patience = new Patience(world.schedule(), 120_000_000, () -> {});
-        patience.until("all commands are answered (L6)", STEP_US, this::isAllAnswered);
+        patience.until("all commands are answered (L6)", STEP_US, exchanges::areAllAnswered);
         // After restarts only a sweep finds the orphan lists, and that needs all replicas.
         if (replicas.size() == row.replicas().size()) {
             if (fields != null) {
@@ -163,7 +150,7 @@ final class QueueClients {
         board.audit(() -> {});
         do {
             send(Words.of("LPOP", QUEUE, "40"), this::onPopped);
-            patience.until("the queue is emptied (L6)", STEP_US / 10, this::isAllAnswered);
+            patience.until("the queue is emptied (L6)", STEP_US / 10, exchanges::areAllAnswered);
         } while (!isEmpty);
         Violation.unless(taken.nextClearBit(0) == jobs, "L6: job %d is lost", taken.nextClearBit(0));
         if (group != null) {
@@ -176,9 +163,5 @@ final class QueueClients {
 
     private void send(Words command, Consumer<Answer> then) {
         exchanges.send(List.of(command), answers -> then.accept(answers.getFirst()));
-    }
-
-    private boolean isAllAnswered() {
-        return exchanges.answered() == exchanges.asked();
     }
 }

@@ -2,6 +2,7 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.core.command.Upload;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
@@ -13,7 +14,6 @@ import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
-import dev.kvorum.sim.world.World;
 import java.util.Arrays;
 import java.util.List;
 
@@ -27,14 +27,11 @@ final class StringClients {
     private static final int CHUNK_BYTES = 64;
     private static final int ANCHOR_MS = 1_500;
 
-    private final World world;
     private final Exchanges exchanges;
     private final Dice dice;
     private int uploads;
-    private boolean isStopped;
 
-    StringClients(World world, Exchanges exchanges, Dice dice) {
-        this.world = world;
+    StringClients(Exchanges exchanges, Dice dice) {
         this.exchanges = exchanges;
         this.dice = dice;
     }
@@ -45,16 +42,8 @@ final class StringClients {
         later(this::read);
     }
 
-    void stop() {
-        isStopped = true;
-    }
-
-    private void later(Runnable step) {
-        world.schedule().after(dice.between(0L, dice.chance(50) ? 3_000_000L : 60_000L), () -> {
-            if (!isStopped) {
-                step.run();
-            }
-        });
+    private void later(Action step) {
+        exchanges.later(dice.between(0L, dice.chance(50) ? 3_000_000L : 60_000L), step);
     }
 
     private static byte[] content(int number) {
