@@ -2,17 +2,15 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.sim.load.LeaderRequests;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
@@ -147,9 +145,8 @@ class BucketDeletionSimTest {
             Operation operation = dice.chance(500)
                     ? new Operation.Read()
                     : new Operation.Put(Kind.BYTES, "", new byte[8], Expiry.NEVER, Condition.NONE);
-            int majority = world.settings().factor() / 2 + 1;
-            var levels = new Levels(majority, majority, Durability.FSYNC, 1);
-            dice.pick(world.nodes()).submit(new ClientRequest(key, operation, levels, null, 0, 1_000), reply -> {
+            var requests = new LeaderRequests(key, world.settings().factor(), 1_000);
+            dice.pick(world.nodes()).submit(requests.of(key, operation), reply -> {
                 if (reply instanceof ClientReply.Written) {
                     written.add(key);
                 } else if (reply instanceof ClientReply.Value value && mustExist && !hasAcceptedLoss(key)) {

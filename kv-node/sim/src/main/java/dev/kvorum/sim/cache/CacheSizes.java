@@ -7,7 +7,6 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.sim.course.Patience;
@@ -38,7 +37,7 @@ public final class CacheSizes {
     }
 
     public void await() {
-        if (!newest.rows().stream().allMatch(row -> serving(row) >= row.majority())) {
+        if (!newest.rows().stream().allMatch(world::hasMajority)) {
             return;
         }
         Patience patience = new Patience(world.schedule(), LIMIT_US, () -> {});
@@ -51,18 +50,10 @@ public final class CacheSizes {
                 patience.until(
                         "the homes have counted " + name + " exactly (E2)",
                         STEP_US,
-                        () -> nodes().allMatch(node -> isCounted(node, bucket)));
+                        () -> world.answering().stream().allMatch(node -> isCounted(node, bucket)));
                 patience.until(name + " is within its limit (E3)", STEP_US, () -> fits(bucket, limit));
             }
         }
-    }
-
-    private Stream<Node> nodes() {
-        return world.nodes().stream().filter(Node::answers);
-    }
-
-    private long serving(Row row) {
-        return nodes().filter(node -> row.isComplete(node.id())).count();
     }
 
     private boolean isCounted(Node node, int bucket) {
@@ -93,8 +84,8 @@ public final class CacheSizes {
     private boolean fits(int bucket, CacheLimit limit) {
         // After restarts only a sweep finds the pages of deleted keys, and that needs all replicas.
         boolean judgesPages = newest.rows().stream()
-                .allMatch(row -> serving(row) == row.replicas().size());
-        List<Value> values = nodes().flatMap(node -> atHome(node, bucket))
+                .allMatch(row -> world.answering(row).size() == row.replicas().size());
+        List<Value> values = world.answering().stream().flatMap(node -> atHome(node, bucket))
                 .filter(value -> !value.key.isHidden()
                         || (judgesPages
                                 && excusedUntilUs.applyAsLong(value.key) == 0

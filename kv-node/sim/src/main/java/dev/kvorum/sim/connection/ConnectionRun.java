@@ -8,7 +8,6 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
@@ -138,16 +137,9 @@ public final class ConnectionRun {
         boolean isExcused = Stream.of(List.of(Jobs.QUEUE), Jobs.HASHES, countsAtKill.keySet())
                 .flatMap(Collection::stream)
                 .anyMatch(name -> excusedUntilUs.applyAsLong(target.requests().key(name)) > 0);
-        if (!isExcused && newest.rows().stream().allMatch(this::hasMajority)) {
+        if (!isExcused && newest.rows().stream().allMatch(world::hasMajority)) {
             checkStored(patience);
         }
-    }
-
-    private boolean hasMajority(Row row) {
-        return world.nodes().stream()
-                        .filter(node -> node.answers() && row.isComplete(node.id()))
-                        .count()
-                >= row.majority();
     }
 
     private void checkStored(Patience patience) {

@@ -1,5 +1,7 @@
 package dev.kvorum.sim.engine;
 
+import java.util.function.Supplier;
+
 /** What every simulated world has: virtual time, the network between its nodes, and the record of the run. */
 public abstract class SimulatedWorld {
 
@@ -35,6 +37,13 @@ public abstract class SimulatedWorld {
     public final void tell(String line) {
         if (trail.tells()) {
             trail.tell(schedule.nowUs(), line);
+        }
+    }
+
+    /** Adds a line about a node or client. It is built only if a log is kept. */
+    public final void tell(Object who, Supplier<String> line) {
+        if (trail.tells()) {
+            tell(who + "  " + line.get());
         }
     }
 }

@@ -4,7 +4,6 @@ import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.engine.Cuts;
 import dev.kvorum.sim.engine.Dice;
-import java.util.List;
 
 /**
  * Injects combinations of faults that random ones seldom produce. Each is aimed at a leader of a Raft group, at a
@@ -30,20 +29,16 @@ final class Adversary {
         cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
     }
 
-    private List<GroupNode> leaders() {
-        return world.nodes().stream().filter(GroupNode::leads).toList();
-    }
-
     /**
      * Makes clients read from a leader that has been replaced without knowing it. The leader is paused and cut off
      * until another node can have taken over. When the leader resumes, it first gets the reads, and then answers that
      * other nodes had sent while it still led. It must not take these answers for a confirmation that it still leads.
      */
     void readFromStale() {
-        if (leaders().isEmpty()) {
+        if (world.leaders().isEmpty()) {
             return;
         }
-        GroupNode leader = dice.pick(leaders());
+        GroupNode leader = dice.pick(world.leaders());
         world.mail().hold(leader.index());
         blows.after(dice.between(20, 400), () -> {
             leader.pause();
@@ -70,10 +65,10 @@ final class Adversary {
      * count in the new one.
      */
     void reelect() {
-        if (leaders().isEmpty()) {
+        if (world.leaders().isEmpty()) {
             return;
         }
-        GroupNode leader = dice.pick(leaders());
+        GroupNode leader = dice.pick(world.leaders());
         boolean[] side = only(leader);
         for (int others = (side.length - 1) / 2 - 1; others > 0; others--) {
             side[dice.below(side.length)] = true;
@@ -88,7 +83,7 @@ final class Adversary {
                 return;
             }
             ReplicaId to = wanted.id();
-            leaders().stream().filter(other -> other != wanted).forEach(other -> steward.handOver(other, to));
+            world.leaders().stream().filter(other -> other != wanted).forEach(other -> steward.handOver(other, to));
             handOverTo(wanted, tries - 1);
         });
     }

@@ -283,7 +283,7 @@ final class GroupNode implements Victim {
     // ---- effects
 
     private void carryOut(ConsensusEffect effect) {
-        world.tell(this, effect);
+        world.tell(this, effect::toString);
         switch (effect) {
             case ConsensusEffect.Send send -> {
                 world.checker().onSend(this, send.packet(), nowMs());

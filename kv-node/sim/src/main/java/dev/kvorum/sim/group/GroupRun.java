@@ -1,5 +1,6 @@
 package dev.kvorum.sim.group;
 
+import java.util.List;
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.sim.check.WitnessChecker;
@@ -85,17 +86,9 @@ public final class GroupRun implements Course {
      * The group's configuration as its leader knows it. Null unless exactly one node believes that it is the leader.
      */
     private @Nullable Configuration configuration() {
-        Configuration found = null;
-        for (GroupNode node : world.nodes()) {
-            Consensus machine = node.machine();
-            if (machine != null && node.leads()) {
-                if (found != null) {
-                    return null;
-                }
-                found = machine.configuration();
-            }
-        }
-        return found;
+        List<GroupNode> leaders = world.leaders();
+        Consensus machine = leaders.size() == 1 ? leaders.getFirst().machine() : null;
+        return machine == null ? null : machine.configuration();
     }
 
     private boolean areEqual() {

@@ -1,6 +1,5 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.core.consensus.ConsensusEffect;
 import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.consensus.packet.ConsensusCodec;
@@ -56,6 +55,10 @@ final class GroupWorld extends SimulatedWorld {
         return nodes;
     }
 
+    List<GroupNode> leaders() {
+        return nodes.stream().filter(GroupNode::leads).toList();
+    }
+
     boolean has(GroupShellFlaw flaw) {
         return settings.flaw() == flaw;
     }
@@ -94,11 +97,4 @@ final class GroupWorld extends SimulatedWorld {
         return id.node().low();
     }
 
-    // ---- the readable log
-
-    void tell(GroupNode node, ConsensusEffect effect) {
-        if (trail.tells()) {
-            trail.tell(schedule.nowUs(), node + "  " + effect);
-        }
-    }
 }

@@ -46,8 +46,7 @@ final class Steward {
 
     void begin() {
         world.schedule().after(dice.between(50_000L, 600_000L), () -> {
-            List<GroupNode> leaders =
-                    world.nodes().stream().filter(GroupNode::leads).toList();
+            List<GroupNode> leaders = world.leaders();
             if (!leaders.isEmpty()) {
                 act(dice.pick(leaders));
             }

@@ -57,8 +57,8 @@ final class Aftermath {
         slots.forEach(slot -> until(
                 "the journal is empty", () -> slot.bySlot.values().stream().allMatch(Decisions::hasEmptyJournal)));
         if (newest.rows().stream()
-                .allMatch(row -> serving(row).size() == row.replicas().size())) {
-            slots.forEach(slot -> slot.keys.forEach(key -> awaitRepair(serving(row(key)), key)));
+                .allMatch(row -> world.answering(row).size() == row.replicas().size())) {
+            slots.forEach(slot -> slot.keys.forEach(key -> awaitRepair(world.answering(row(key)), key)));
         }
         if (!slots.isEmpty()
                 && slots.getFirst().keys.stream().allMatch(key -> spare(row(key)) > 0)
@@ -94,7 +94,7 @@ final class Aftermath {
 
     /** Stops the leader in one of three ways. A client that tries every 100 ms must soon get a write through. */
     private void failOver(Ledger slot) {
-        List<Node> replicas = serving(row(slot));
+        List<Node> replicas = world.answering(row(slot));
         until(
                 "the last broken link is open again",
                 () -> replicas.stream()
@@ -109,7 +109,7 @@ final class Aftermath {
             Violation.unless(
                     world.schedule().nowUs() - failedUs < FAILOVER_US, "L4: %s has no successor in 3 s", leader);
             writes.add(clients.errands.count(slot));
-            clients.send(slot, writes.getLast(), anyDoor(), () -> {});
+            clients.send(slot, writes.getLast(), dice.pick(world.answering()), () -> {});
             world.schedule().runUntil(world.schedule().nowUs() + 100_000);
         }
         slot.keys.forEach(key -> insist(slot, () -> clients.errands.read(key)));
@@ -120,13 +120,9 @@ final class Aftermath {
         do {
             errand = errands.get();
             List<Ledger> awaited = new ArrayList<>(List.of(slot));
-            clients.send(slot, errand, anyDoor(), awaited::clear);
+            clients.send(slot, errand, dice.pick(world.answering()), awaited::clear);
             until(errand + " succeeds", awaited::isEmpty);
         } while (errand.reply == null);
-    }
-
-    private Node anyDoor() {
-        return dice.pick(world.nodes().stream().filter(Node::answers).toList());
     }
 
     private Row row(Ledger slot) {
@@ -137,15 +133,9 @@ final class Aftermath {
         return newest.rows().get(newest.ring().shardOf(key.slot()));
     }
 
-    private List<Node> serving(Row row) {
-        return world.nodes().stream()
-                .filter(node -> node.answers() && row.isComplete(node.id()))
-                .toList();
-    }
-
     /** How many more replicas serve than a majority. */
     private int spare(Row row) {
-        return serving(row).size() - row.majority();
+        return world.answering(row).size() - row.majority();
     }
 
     private List<Node> leaders(Row row) {

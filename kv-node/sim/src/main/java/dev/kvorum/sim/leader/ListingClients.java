@@ -102,10 +102,7 @@ final class ListingClients {
 
     void finish(Decided newest) {
         Row row = newest.rows().get(newest.ring().shardOf(exchanges.key().slot()));
-        long replicas = world.nodes().stream()
-                .filter(node -> node.answers() && row.isComplete(node.id()))
-                .count();
-        if (!exchanges.isExcused() && replicas >= row.majority()) {
+        if (!exchanges.isExcused() && world.hasMajority(row)) {
             new Patience(world.schedule(), 120_000_000, () -> {})
                     .until("all listings are answered (L13)", STEP_US, exchanges::areAllAnswered);
         }

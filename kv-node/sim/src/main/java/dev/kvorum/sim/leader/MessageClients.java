@@ -66,7 +66,7 @@ final class MessageClients {
 
     void begin() {
         if (!isStopped) {
-            List<Node> nodes = world.nodes().stream().filter(Node::answers).toList();
+            List<Node> nodes = world.answering();
             nodes.forEach(this::subscribe);
             if (!nodes.isEmpty()) {
                 new Publisher(dice.pick(nodes), dice.between(2, 8)).goOn();

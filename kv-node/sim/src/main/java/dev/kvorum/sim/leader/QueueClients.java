@@ -129,9 +129,7 @@ final class QueueClients {
     /** Checks the pages, then takes the remaining jobs. */
     void finish(Decided newest) {
         Row row = newest.rows().get(newest.ring().shardOf(exchanges.key().slot()));
-        List<Node> replicas = world.nodes().stream()
-                .filter(node -> node.answers() && row.isComplete(node.id()))
-                .toList();
+        List<Node> replicas = world.answering(row);
         if (exchanges.isExcused() || replicas.size() < row.majority()) {
             return;
         }

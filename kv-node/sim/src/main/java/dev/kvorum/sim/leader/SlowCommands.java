@@ -53,7 +53,7 @@ final class SlowCommands {
 
     /** Returns the failures. */
     private List<String> batch(Patience patience) {
-        List<Node> nodes = world.nodes().stream().filter(Node::answers).toList();
+        List<Node> nodes = world.answering();
         List<Optional<String>> outcomes = new ArrayList<>();
         for (int sent = 0; sent < BATCH; sent++) {
             exchanges.submit(dice.pick(nodes), dice.chance(500) ? READ : WRITE, reply -> outcomes.add(failure(reply)));

@@ -159,7 +159,7 @@ final class ListClients {
         List<String> failures = new ArrayList<>();
         for (ListRequest request : all) {
             request.openAttempts++;
-            run.submit(dice.pick(run.serving()), run.requests(3_000).of(request.commands, List.of()), reply -> {
+            run.submit(dice.pick(run.world.answering()), run.requests(3_000).of(request.commands, List.of()), reply -> {
                 onReply(request, reply);
                 if (!request.isAnswered()) {
                     failures.add(request + ": " + reply);

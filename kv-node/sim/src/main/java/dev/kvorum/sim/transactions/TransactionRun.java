@@ -7,7 +7,6 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.PageChecker;
 import dev.kvorum.sim.course.Patience;
@@ -122,7 +121,7 @@ public final class TransactionRun {
 
     /** Called when the rest of the cluster has recovered. Locks may stay while some shard lacks a majority. */
     public void finish(Decided newest) {
-        if (world.isCrossSlot() && newest.rows().stream().allMatch(this::hasMajority)) {
+        if (world.isCrossSlot() && newest.rows().stream().allMatch(world::hasMajority)) {
             var patience = new Patience(world.schedule(), LIMIT_US, () -> {});
             patience.until("all transactions are answered (X2)", STEP_US, this::isIdle);
             awaitNoLeftovers(patience);
@@ -133,19 +132,15 @@ public final class TransactionRun {
                 tokens.finish(patience);
             }
             awaitNoLeftovers(patience);
-            if (hasPagesChecked && serving().size() == world.nodes().size()) {
+            if (hasPagesChecked && world.answering().size() == world.nodes().size()) {
                 Predicate<Key> promised = key -> world.isLed(key) && excusedUntilUs.applyAsLong(key) == 0;
                 patience.until(
                         "the pages are those that keys name (X4)",
                         STEP_US,
-                        () -> serving().stream().allMatch(node -> PageChecker.hasExactPages(node, promised)));
+                        () -> world.answering().stream().allMatch(node -> PageChecker.hasExactPages(node, promised)));
             }
         }
         history().ifPresent(ListHistory::check);
-    }
-
-    private boolean hasMajority(Row row) {
-        return serving().stream().filter(node -> row.isComplete(node.id())).count() >= row.majority();
     }
 
     private void awaitNoLeftovers(Patience patience) {
@@ -159,10 +154,6 @@ public final class TransactionRun {
     }
 
     // ---- for the clients
-
-    List<Node> serving() {
-        return world.nodes().stream().filter(Node::answers).toList();
-    }
 
     LeaderRequests requests(int timeoutMs) {
         return new LeaderRequests(key("any"), world.settings().factor(), timeoutMs);

@@ -1,5 +1,6 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.authority.rules.VoterChoice;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -250,6 +251,20 @@ public final class World extends SimulatedWorld {
         return nodes;
     }
 
+    /** The nodes that would serve a client's request now. */
+    public List<Node> answering() {
+        return nodes.stream().filter(Node::answers).toList();
+    }
+
+    /** The complete replicas of the shard that would serve a client's request now. */
+    public List<Node> answering(Row row) {
+        return answering().stream().filter(node -> row.isComplete(node.id())).toList();
+    }
+
+    public boolean hasMajority(Row row) {
+        return answering(row).size() >= row.majority();
+    }
+
     /** The cluster's first ring, at epoch 1. */
     public Ring founding() {
         return founding;
@@ -353,14 +368,6 @@ public final class World extends SimulatedWorld {
 
     /** Adds a line about a client to the log of the run, if a log is kept. */
     public void tellClient(Supplier<String> line) {
-        if (trail.tells()) {
-            trail.tell(schedule.nowUs(), "client  " + line.get());
-        }
-    }
-
-    void tell(Node node, Supplier<String> line) {
-        if (trail.tells()) {
-            trail.tell(schedule.nowUs(), node + "  " + line.get());
-        }
+        tell("client", line);
     }
 }
