@@ -354,7 +354,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public long volumeLostUs() {
-        return chaos.volumeLostUs();
+        return world.volumeLostUs();
     }
 
     @Override
@@ -392,7 +392,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public int lostSince(long us) {
-        return world.losses().nodesSince(us);
+        return world.lostSince(us);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class AuthorityChaos {
     private final Dice dice;
     private final Blows blows;
     private final Cuts cuts;
-    private final Spares spares;
+    private final AuthorityShells shells;
     private final Strangers strangers;
     private final List<AuthorityFault> faults;
     private final TreeMap<Integer, Volume> copies = new TreeMap<>();
@@ -34,7 +34,7 @@ final class AuthorityChaos {
         this.dice = dice;
         blows = new Blows(world.schedule(), dice);
         cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
-        spares = new Spares(world.shells());
+        shells = world.shells();
         strangers = new Strangers(world, dice.split());
         faults = new ArrayList<>(world.settings().faults());
     }
@@ -100,7 +100,7 @@ final class AuthorityChaos {
     // ---- volumes
 
     private void lose(AuthorityNode node, Action loss) {
-        if (!node.isAway() && !isUnjudged(node) && spares.canSpare(node.shell)) {
+        if (!node.isAway() && !isUnjudged(node) && shells.canSpare(node.shell)) {
             node.losePower();
             former.add(node.volume().copy());
             copies.remove(node.address());
@@ -192,7 +192,7 @@ final class AuthorityChaos {
     }
 
     private boolean isVoter(Volume volume) {
-        return world.checker().latest().voters().contains(volume.node) || spares.isVoter(volume.replica());
+        return world.checker().latest().voters().contains(volume.node) || shells.isVoter(volume.replica());
     }
 
     /**
@@ -223,7 +223,7 @@ final class AuthorityChaos {
     private void restoreFormer(AuthorityNode node) {
         for (Volume volume : former) {
             boolean isOfNode = volume.node.equals(node.volume().node) && !volume.id.equals(node.volume().id);
-            if (isOfNode && world.checker().isGivenUp(volume.id) && !spares.isVoter(volume.replica())) {
+            if (isOfNode && world.checker().isGivenUp(volume.id) && !shells.isVoter(volume.replica())) {
                 former.remove(volume);
                 lose(node, () -> node.replace(volume));
                 return;

@@ -66,11 +66,6 @@ public final class Chaos {
         return administrator.excusedUntilUs(shard);
     }
 
-    /** The virtual time at which a node's volume was last replaced by an empty one; 0 if that never happened. */
-    public long volumeLostUs() {
-        return world.losses().volumeLostUs();
-    }
-
     /** At times the node restarts while its report is under way. It must then stage no write of the shard. */
     public void onRebuilt(Node node) {
         if (world.healing().has(Feature.STREAMS) && faults.contains(Fault.KILL) && dice.chance(30)) {

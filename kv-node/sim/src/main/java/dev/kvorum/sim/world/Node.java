@@ -1,5 +1,8 @@
 package dev.kvorum.sim.world;
 
+import dev.kvorum.core.node.NodeMachine;
+import dev.kvorum.core.node.NodeEffect;
+import java.util.TreeMap;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.Standing;
@@ -50,7 +53,7 @@ public final class Node implements Victim {
     private final long firstLuck;
 
     private final Life<Action> life;
-    private final Callers callers = new Callers(this);
+    private final TreeMap<Long, Consumer<@Nullable ClientReply>> callers = new TreeMap<>();
     private final List<Loop> loops = new ArrayList<>();
     private final Lanes lanes;
     private RingNode place;
@@ -60,7 +63,9 @@ public final class Node implements Victim {
     private @Nullable Gossiper gossiper;
     private @Nullable OutlierShell outliers;
     private @Nullable BrokerShell broker;
-    private StandingShell shell;
+    private NodeMachine standingMachine;
+    private Standing standing = Standing.STARTING;
+    private long lastRequestId;
     private boolean serving;
     private long pausedUs;
     private boolean torn;
@@ -79,7 +84,7 @@ public final class Node implements Victim {
         this.handicap = new Handicap(this, world.schedule(), new Dice(new SplittableRandom(firstLuck)));
         this.lanes = new Lanes(
                 world.settings().lanes(), dice.between(1, world.settings().mostLoops()));
-        this.shell = new StandingShell(this, lanes.count());
+        this.standingMachine = new NodeMachine(lanes.count());
         this.links = new Links(this, world);
         this.decided = world.founded();
         this.control = new Control(this, life, dice.split());
@@ -132,11 +137,11 @@ public final class Node implements Victim {
     }
 
     public Standing standing() {
-        return shell.standing();
+        return standing;
     }
 
     public NodeStanding shown() {
-        return shell.shown();
+        return standingMachine.shown();
     }
 
     public Disk disk() {
@@ -195,7 +200,7 @@ public final class Node implements Victim {
 
     /** Whether the node would serve a client's request now. */
     public boolean answers() {
-        return serving && !life.isPaused() && shell.standing() == Standing.VOTING;
+        return serving && !life.isPaused() && standing == Standing.VOTING;
     }
 
     World world() {
@@ -346,13 +351,20 @@ public final class Node implements Victim {
             outliers.adopt();
             outliers.tick();
         }
-        later(dice.chance(200) ? dice.between(0L, 500_000L) : 0, shell::join);
+        later(dice.chance(200) ? dice.between(0L, 500_000L) : 0, this::onJoined);
         long untilAgreementMs =
                 world.healing().agreementFromMs() - world.schedule().nowMs();
         if (untilAgreementMs > 0) {
             // Nodes hear of a new feature level at different times.
             later((untilAgreementMs + 100L * index) * 1_000, () -> tell(decided.told(world)));
         }
+    }
+
+    private void onJoined() {
+        boolean merges = isTorn() && !has(ShellFlaw.TORN_TAIL_VOTES);
+        take(new NodeInput.Opened(merges ? Standing.MERGING : Standing.VOTING));
+
+        take(new NodeInput.Joined());
     }
 
     void adopt(Decided newer) {
@@ -382,21 +394,40 @@ public final class Node implements Victim {
         return machine;
     }
 
-    // ---- drains, crashes and lost volumes
+    // ---- standing, drains, crashes and lost volumes
 
     void take(NodeInput input) {
-        shell.take(input);
+        standingMachine.step(nowMs(), input, this::perform);
+    }
+
+    private void perform(NodeEffect effect) {
+        switch (effect) {
+            case NodeEffect.Shows(var now) -> world.tell(this, () -> "shows " + now);
+            case NodeEffect.TellLanes(Standing next) -> become(next);
+            case NodeEffect.KeepMerge() -> keepMerge();
+            case NodeEffect.Settled(long epoch) -> {
+                world.tell(this, () -> "is settled at epoch " + epoch);
+                world.witness().onSettled(this, epoch);
+                authority().settle(epoch);
+            }
+        }
+    }
+
+    private void become(Standing next) {
+        standing = next;
+        world.tell(this, () -> "is " + next);
+        tell(new ReplicationInput.StandingChanged(next));
     }
 
     /** Records that the node has merged the writes lost in a power failure, so a restart need not do it again. */
-    void keepMerge() {
+    private void keepMerge() {
         torn = false;
         later(0, () -> take(new NodeInput.MergeKept()));
     }
 
     /** Begins an orderly shutdown: the node says it leaves and takes no new work. The caller kills it later. */
     public void drain() {
-        if (shell.standing() == Standing.VOTING && !life.isPaused() && gossiper != null) {
+        if (standing == Standing.VOTING && !life.isPaused() && gossiper != null) {
             take(new NodeInput.Draining());
             gossiper.leave();
         }
@@ -441,7 +472,7 @@ public final class Node implements Victim {
             end();
         }
         torn = true;
-        world.losses().onPowerLost(index);
+        world.onPowerLost(index);
     }
 
     /** Kills the process, and deletes all objects and notes. The next process finds this volume. */
@@ -455,8 +486,8 @@ public final class Node implements Victim {
 
     void loseData() {
         torn = false;
-        world.losses().onPowerLost(index);
-        world.losses().onVolumeLost();
+        world.onPowerLost(index);
+        world.onVolumeLost();
         disk.wipe();
         world.tell(this, () -> "has an empty volume");
     }
@@ -465,13 +496,16 @@ public final class Node implements Victim {
         world.onEnded(machines());
         life.end();
         serving = false;
-        shell = new StandingShell(this, lanes.count());
+        standingMachine = new NodeMachine(lanes.count());
+        standing = Standing.STARTING;
         loops.clear();
         streams = null;
         gossiper = null;
         outliers = null;
         control.end();
-        callers.cutOff();
+        List<Consumer<@Nullable ClientReply>> cut = List.copyOf(callers.values());
+        callers.clear();
+        cut.forEach(client -> client.accept(null));
     }
 
     /** A sync failed, so nobody knows what is on the disk. The node stops serving, and its process restarts. */
@@ -504,11 +538,22 @@ public final class Node implements Victim {
 
     /** A client sends a request. It gets one answer, which is null if the connection broke first. */
     public void submit(ClientRequest request, Consumer<@Nullable ClientReply> client) {
-        callers.submit(request, client);
+        // An old copy serves until a peer tells it what it is. Nothing is promised of its answers.
+        if (!isServing() || authority().volume().isOldCopy()) {
+            world.schedule().after(100, () -> client.accept(World.REFUSED));
+            return;
+        }
+        run(life(), () -> {
+            callers.put(++lastRequestId, client);
+            anyLoop().ask(lastRequestId, request);
+        });
     }
 
     void reply(long requestId, ClientReply reply) {
-        callers.answer(requestId, reply);
+        Consumer<@Nullable ClientReply> client = callers.remove(requestId);
+        if (client != null) {
+            world.schedule().after(world.network().delayUs(), () -> client.accept(reply));
+        }
     }
 
     @Override

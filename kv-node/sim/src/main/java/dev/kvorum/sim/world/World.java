@@ -58,7 +58,7 @@ public final class World extends SimulatedWorld {
     private final WorldSettings settings;
     private final Healing healing;
     private final Costs costs;
-    private final Losses losses = new Losses(schedule);
+    private final TreeMap<Integer, Long> powerLostUs = new TreeMap<>();
     private final Witness witness;
     private final Bootstrap document;
     private final Ring founding;
@@ -70,6 +70,7 @@ public final class World extends SimulatedWorld {
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
     private final EnumMap<Event, Integer> counts = new EnumMap<>(Event.class);
     private boolean mayLackHints;
+    private long volumeLostUs;
     private long leastTaskUs;
     private int outlierWaitMs;
 
@@ -243,10 +244,6 @@ public final class World extends SimulatedWorld {
         return costs;
     }
 
-    public Losses losses() {
-        return losses;
-    }
-
     public List<Node> nodes() {
         return nodes;
     }
@@ -292,6 +289,24 @@ public final class World extends SimulatedWorld {
 
     void onDataLost() {
         mayLackHints = true;
+    }
+
+    void onPowerLost(int node) {
+        powerLostUs.put(node, schedule.nowUs());
+    }
+
+    /** How many different nodes have lost unsynced data at or after this virtual time. */
+    public int lostSince(long atUs) {
+        return (int) powerLostUs.values().stream().filter(us -> us >= atUs).count();
+    }
+
+    void onVolumeLost() {
+        volumeLostUs = schedule.nowUs();
+    }
+
+    /** The virtual time at which a volume was last replaced by an empty one; 0 if none was. */
+    public long volumeLostUs() {
+        return volumeLostUs;
     }
 
     /** From now on, each long task of a worker thread takes at least this time. */
