@@ -63,7 +63,7 @@ final class Recovery {
         patience = new Patience(world.schedule(), LIMIT_US, world::describe);
         clients.forgive();
         killSome();
-        pass(dice.between(0L, 1_000_000L));
+        world.schedule().runUntil(world.schedule().nowUs() + dice.between(0L, 1_000_000L));
         clients.stop();
         until("all requests of clients have ended", () -> clients.inFlight() == 0);
         until("all replicas are rebuilt, and all nodes know it (rows)", this::areComplete);
@@ -74,7 +74,9 @@ final class Recovery {
         readAll();
         until("nothing is in flight or pending in any machine", this::isQuiet);
         until("all replicas vote, and hold the newest entry of their shard (I12)", this::areCurrent);
-        requireOneHome();
+        if (chaos.decidesRows()) {
+            until("all nodes hold the same complete replica for the home", this::homesAgree);
+        }
         world.nodes().forEach(this::requireNoLeftovers);
         if (world.nodes().stream().allMatch(Node::answers)) {
             awaitWholeCluster(clocks, unread);
@@ -135,19 +137,13 @@ final class Recovery {
         List<Key> keys = clients.keys();
         for (int i = 0; i < keys.size(); i++) {
             if (isReadable(keys.get(i))) {
-                readAtQuorum(i);
+                readUntil(i, world.settings().read(), "a quorum read of " + keys.get(i) + " succeeds");
             }
         }
         for (int i = 0; i < keys.size(); i++) {
             if (isReadable(keys.get(i))) {
                 converge(i);
             }
-        }
-    }
-
-    private void requireOneHome() {
-        if (chaos.decidesRows()) {
-            until("all nodes hold the same complete replica for the home", this::homesAgree);
         }
     }
 
@@ -181,10 +177,6 @@ final class Recovery {
                 node.killForGood();
             }
         }
-    }
-
-    private void pass(long us) {
-        world.schedule().runUntil(world.schedule().nowUs() + us);
     }
 
     private void until(String what, BooleanSupplier holds) {
@@ -267,13 +259,6 @@ final class Recovery {
     }
 
     // ---- reads that must succeed
-
-    private void readAtQuorum(int number) {
-        readUntil(
-                number,
-                world.settings().read(),
-                "a quorum read of " + clients.keys().get(number) + " succeeds");
-    }
 
     private KvObject readUntil(int number, int replicas, String what) {
         read.remove(number);

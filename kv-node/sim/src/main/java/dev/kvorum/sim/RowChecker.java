@@ -127,13 +127,7 @@ final class RowChecker {
                 && forward.request().operation() instanceof Operation.Write) {
             int shard = shardOf(node, forward.request().key());
             requireComplete(node, shard, node.idAt(to), "is taken for a home");
-        } else {
-            onEnded(node, to, message);
-        }
-    }
-
-    private void onEnded(Node node, int to, ReplicationMessage message) {
-        if (message instanceof WriteReplica write) {
+        } else if (message instanceof WriteReplica write) {
             onWriteSent(node, write);
         } else if (message instanceof WriteAck ack) {
             Asked question = asked.get(new Question(to, node.index(), ack.id()));

@@ -2,7 +2,6 @@ package dev.kvorum.sim;
 
 import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.Note;
-import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.request.ClientReply;
@@ -120,7 +119,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 new Checkers(checker, new ClockChecker(clocks)),
                 seed);
         once = new OnceClients(world, this, luck.settings().split());
-        led = leaderRun(drawn, luck.settings());
+        led = new LeaderRun(world, drawn, settings.load(), this::excusedUntilUs, luck.settings().split());
         caches = drawn == Scenario.CACHE
                 ? new CacheClients(world, this::excusedUntilUs, luck.settings().split())
                 : null;
@@ -140,10 +139,6 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Healing healing =
                 settings.faults().contains(Fault.NEW_RING) ? Healing.all(dice) : Bug.healing(scenario, flaws, dice);
         return healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
-    }
-
-    private LeaderRun leaderRun(Scenario scenario, Dice luck) {
-        return new LeaderRun(world, scenario, settings.load(), this::excusedUntilUs, luck.split());
     }
 
     private Backups backupsOf(Dice luck) {
@@ -250,10 +245,6 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         return clients.refused();
     }
 
-    int count(Event event) {
-        return world.count(event);
-    }
-
     @Override
     public void onStore(Node node, Key key, KvObject object, long homeSinceUs) {
         world.trail().mix(object.digest());
@@ -262,14 +253,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         }
         if (world.isLed(key)) {
             led.onStore(node, key, object);
-            if (control != null) {
-                control.onStore(key, object);
+        } else {
+            int write = node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);
+            if (checker.onStored(key, object, homeSinceUs, write)) {
+                rows.onIssued(node, key);
             }
-            return;
-        }
-        int write = node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);
-        if (checker.onStored(key, object, homeSinceUs, write)) {
-            rows.onIssued(node, key);
         }
         if (control != null) {
             control.onStore(key, object);

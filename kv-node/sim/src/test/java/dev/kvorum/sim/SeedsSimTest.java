@@ -2,6 +2,7 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.sim.world.World;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.step.Machine;
 import dev.kvorum.sim.engine.Trail;
@@ -186,9 +187,10 @@ class SeedsSimTest {
         SeedRun run = new SeedRun(1, Scenario.TAKEOVER, flaws, Trail.silent());
 
         assertThat(run.run()).isNull();
-        assertThat(run.count(Event.WRITE_LOOKED_UP)).isBetween(1, run.count(Event.WRITE_AGREED));
-        assertThat(run.count(Event.READ_LOOKED_UP)).isBetween(1, run.count(Event.READ_AGREED));
-        assertThat(run.count(Event.SHARD_AGREED)).isPositive();
+        World world = run.world();
+        assertThat(world.count(Event.WRITE_LOOKED_UP)).isBetween(1, world.count(Event.WRITE_AGREED));
+        assertThat(world.count(Event.READ_LOOKED_UP)).isBetween(1, world.count(Event.READ_AGREED));
+        assertThat(world.count(Event.SHARD_AGREED)).isPositive();
     }
 
     @Test

@@ -49,10 +49,6 @@ final class AuthorityChaos {
         AuthorityFault fault = dice.pick(faults);
         AuthorityNode node = dice.pick(world.nodes());
         world.tell("---- " + fault + " " + node);
-        strike(fault, node);
-    }
-
-    private void strike(AuthorityFault fault, AuthorityNode node) {
         switch (fault) {
             case KILL -> kill(node);
             case POWER -> losePower(node);

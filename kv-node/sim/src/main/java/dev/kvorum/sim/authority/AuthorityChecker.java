@@ -170,17 +170,13 @@ final class AuthorityChecker {
             return false;
         }
         Agreed place = agreed.get(index);
-        CommandResult right = isForgotten ? answer : answerAt(place);
+        CommandResult right = isForgotten ? answer : place == null ? null : place.answer();
         law(place != null, "I10: ticket %s was answered before anybody applied %s", ticket, index);
         law(answer.equals(right), "I10: ticket %s was answered %s, the log says %s", ticket, answer, right);
         boolean isLater = index > begunAbove.getOrDefault(ticket, 0L);
         law(isLater, "I10: ticket %s took effect at %s, which was over when it began", ticket, index);
         highestAnswered = Math.max(highestAnswered, index);
         return true;
-    }
-
-    private static @Nullable CommandResult answerAt(@Nullable Agreed place) {
-        return place == null ? null : place.answer();
     }
 
     static void law(boolean holds, String broken, @Nullable Object... arguments) {

@@ -42,10 +42,6 @@ final class GroupChaos {
         GroupFault fault = dice.pick(faults);
         GroupNode node = dice.pick(world.nodes());
         world.tell("---- " + fault + " " + node);
-        strike(fault, node);
-    }
-
-    private void strike(GroupFault fault, GroupNode node) {
         switch (fault) {
             case KILL -> blows.kill(node);
             case POWER -> blows.losePower(node);

@@ -1,6 +1,5 @@
 package dev.kvorum.sim.group;
 
-import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ final class LogDisk {
         visible.apply(change);
         if (!busy) {
             busy = true;
-            later(dice.between(5L, 50L), this::commit);
+            node.laterInThisLife(dice.between(5L, 50L), this::commit);
         }
     }
 
@@ -59,7 +58,7 @@ final class LogDisk {
             busy = false;
             return;
         }
-        later(dice.between(20L, syncMostUs) * slowness, () -> {
+        node.laterInThisLife(dice.between(20L, syncMostUs) * slowness, () -> {
             onSynced(batch);
             commit();
         });
@@ -73,10 +72,6 @@ final class LogDisk {
             synced.add(change);
         }
         synced.forEach(node::onDurable);
-    }
-
-    private void later(long us, Action action) {
-        node.laterInThisLife(us, action);
     }
 
     /** The process ends. Of the changes that were not synced, only the first {@code kept} survive. */

@@ -268,8 +268,7 @@ public final class Chaos {
      * process are then lost if they were only in the kernel's cache, unless the new process has synced them.
      */
     private void killAndStart(Node node) {
-        node.kill();
-        blows.startLater(node);
+        blows.kill(node);
         if (settings.faults().contains(Fault.POWER) && dice.chance(200)) {
             blows.after(dice.between(500, 2_000), () -> blows.losePower(node));
         }

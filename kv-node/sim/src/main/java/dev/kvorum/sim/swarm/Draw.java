@@ -200,10 +200,6 @@ public final class Draw {
                 disk(dice),
                 new WorldSettings.Clocks(0, 0),
                 flaws);
-        return rows(scenario, world, dice);
-    }
-
-    private static RunSettings rows(Scenario scenario, WorldSettings world, Dice dice) {
         EnumSet<Fault> faults = faults(scenario, dice);
         if (scenario != Scenario.HINTS) {
             faults.add(scenario == Scenario.RING ? Fault.NEW_RING : Fault.NEW_VOLUME);

@@ -34,16 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disk {
 
-    /** A callback that learns whether a write to the disk succeeded or failed. */
-    interface Committed {
-        void onStored(long storeId);
-
-        void onStoreFailed(long storeId);
-    }
 
     /** A write to the disk that has not finished. */
     @SuppressWarnings("ArrayRecordComponent") // compared by identity only
-    record Write(Committed asker, long storeId, Key key, byte[] object, Durability durability, long hashChange) {}
+    record Write(Loop asker, long storeId, Key key, byte[] object, Durability durability, long hashChange) {}
 
     /** The faults that this disk has at the moment. */
     static final class Ailments {
@@ -259,7 +253,7 @@ public final class Disk {
         }
         queue.add(write);
         if (node.has(ShellFlaw.STORED_BEFORE_SYNC)) {
-            node.later(10, () -> write.asker().onStored(write.storeId()));
+            node.later(10, () -> write.asker().step(new ReplicationInput.Stored(write.storeId())));
         }
         if (!busy) {
             busy = true;
@@ -347,13 +341,13 @@ public final class Disk {
 
     private void finish() {
         for (Write write = written.poll(); write != null; write = written.poll()) {
-            write.asker().onStored(write.storeId());
+            write.asker().step(new ReplicationInput.Stored(write.storeId()));
         }
         for (Write write = failed.poll(); write != null; write = failed.poll()) {
             if (node.has(ShellFlaw.FAILED_STORE_IS_STORED)) {
-                write.asker().onStored(write.storeId());
+                write.asker().step(new ReplicationInput.Stored(write.storeId()));
             } else {
-                write.asker().onStoreFailed(write.storeId());
+                write.asker().step(new ReplicationInput.StoreFailed(write.storeId()));
             }
         }
         commit();
@@ -424,7 +418,12 @@ public final class Disk {
 
     /** Called when the host loses power, and with it all writes that were not synced. */
     void onPowerLost() {
-        forgetUnsynced();
+        if (!unsynced.isEmpty()) {
+            node.world().onDataLost();
+        }
+        unsynced.clear();
+        forgetProcess();
+        visible.become(durable);
     }
 
     /** Called when the host loses power, but a random part of the writes that were not synced survives. */
@@ -434,7 +433,7 @@ public final class Disk {
                 durable.put(write.key(), write.object());
             }
         }
-        forgetUnsynced();
+        onPowerLost();
     }
 
     void wipe() {
@@ -442,14 +441,5 @@ public final class Disk {
         notes.wipe();
         node.world().onDataLost();
         onPowerLost();
-    }
-
-    private void forgetUnsynced() {
-        if (!unsynced.isEmpty()) {
-            node.world().onDataLost();
-        }
-        unsynced.clear();
-        forgetProcess();
-        visible.become(durable);
     }
 }

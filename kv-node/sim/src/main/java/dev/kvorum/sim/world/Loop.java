@@ -50,7 +50,7 @@ import java.util.function.IntFunction;
  * does the disk reads and writes that they ask for. All messages to the same node that result from one input leave as
  * one frame.
  */
-public final class Loop implements Disk.Committed, LaneLoop.Shell {
+public final class Loop implements LaneLoop.Shell {
 
     private static final int LONGEST_TICK_MS = 40;
 
@@ -98,9 +98,7 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             data.machines().forEach(machine -> machine.scheduleBy(turns));
         }
         this.frames = new FrameWriter[world.nodes().size()];
-        for (int i = 0; i < frames.length; i++) {
-            frames[i] = new FrameWriter();
-        }
+        Arrays.setAll(frames, _ -> new FrameWriter());
         this.homeSinceUs = new long[node.ring().shards()];
         Arrays.fill(homeSinceUs, world.schedule().nowUs());
         this.known = node.decided();
@@ -304,7 +302,9 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
             case ReplicationEffect.Overwritten(Key key, KvObject object) -> onOverwritten(key, object);
             case ReplicationEffect.Load(long loadId, Key key) -> load(loadId, key);
             case ReplicationEffect.Scan scan -> node.later(node.disk().readUs() + 20, () -> scan(scan));
-            case ReplicationEffect.OfNotes access -> accessNotes(access);
+            case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.Resume(long id) -> node.later(50, () -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.RunOnWorker(long id, var task) ->
                 workers.run(task, () -> step(new ReplicationInput.Resumed(id)));
@@ -347,14 +347,6 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     // ---- disk
 
-    private void accessNotes(ReplicationEffect.OfNotes access) {
-        switch (access) {
-            case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
-            case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
-            case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
-        }
-    }
-
     private void drop(ReplicationEffect.Drop drop) {
         node.requireNoIngestion(drop.slots());
         node.disk().drop(drop, this::step);
@@ -388,16 +380,6 @@ public final class Loop implements Disk.Committed, LaneLoop.Shell {
 
     private void witness(Key key, KvObject object) {
         world.witness().onStore(node, key, object, homeSinceUs[node.ring().shardOf(key.slot())]);
-    }
-
-    @Override
-    public void onStored(long storeId) {
-        step(new ReplicationInput.Stored(storeId));
-    }
-
-    @Override
-    public void onStoreFailed(long storeId) {
-        step(new ReplicationInput.StoreFailed(storeId));
     }
 
     private void load(long loadId, Key key) {
