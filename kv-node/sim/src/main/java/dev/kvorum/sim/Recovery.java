@@ -1,7 +1,6 @@
 package dev.kvorum.sim;
 
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -19,10 +18,8 @@ import dev.kvorum.sim.swarm.WildClocks;
 import dev.kvorum.sim.world.Decided;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -200,13 +197,7 @@ final class Recovery {
     }
 
     private List<Node> voters(int shard) {
-        List<Node> voters = new ArrayList<>();
-        for (Node node : world.nodes()) {
-            if (isLiveReplica(node, shard) && (!node.isTorn() || canMerge(node))) {
-                voters.add(node);
-            }
-        }
-        return voters;
+        return world.nodes().stream().filter(node -> isLiveReplica(node, shard) && (!node.isTorn() || canMerge(node))).toList();
     }
 
     /**
@@ -234,21 +225,12 @@ final class Recovery {
     }
 
     private boolean membersAgree() {
-        TreeSet<NodeId> up = new TreeSet<>();
-        for (Node node : world.nodes()) {
-            if (!dead.contains(node.index())) {
-                up.add(node.id());
-            }
-        }
-        for (Node node : world.nodes()) {
-            if (!dead.contains(node.index()) && !holdsAlive(node, up)) {
-                return false;
-            }
-        }
-        return true;
+        List<Node> live = world.nodes().stream().filter(node -> !dead.contains(node.index())).toList();
+        List<NodeId> up = live.stream().map(Node::id).toList();
+        return live.stream().allMatch(node -> holdsAlive(node, up));
     }
 
-    private static boolean holdsAlive(Node node, Set<NodeId> up) {
+    private static boolean holdsAlive(Node node, List<NodeId> up) {
         var membership = node.membership();
         if (membership == null) {
             return false;
@@ -323,25 +305,11 @@ final class Recovery {
     }
 
     private boolean replicasHold(Key key, KvObject object) {
-        for (Node node : voters(shardOf(key))) {
-            byte[] stored = node.disk().contents().get(key);
-            KvObject there = stored == null ? KvObject.ABSENT : KvObject.decode(stored);
-            if (!there.equals(object)) {
-                return false;
-            }
-        }
-        return true;
+        return voters(shardOf(key)).stream().allMatch(node -> node.disk().object(key).equals(object));
     }
 
     private boolean isQuiet() {
-        for (Node node : world.nodes()) {
-            for (LaneMachine machine : node.machines()) {
-                if (machine.operationsInFlight() > 0 || machine.pendingStores() > 0) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return world.nodes().stream().flatMap(node -> node.machines().stream()).noneMatch(machine -> machine.operationsInFlight() > 0 || machine.pendingStores() > 0);
     }
 
     // ---- agreement

@@ -54,13 +54,9 @@ record AuthoritySettings(
     }
 
     private static EnumSet<AuthorityFault> faults(Dice dice) {
-        EnumSet<AuthorityFault> faults = EnumSet.noneOf(AuthorityFault.class);
+        EnumSet<AuthorityFault> faults = EnumSet.complementOf(EnumSet.of(AuthorityFault.FLOOD));
         int perMille = dice.of(150, 400, 800);
-        for (AuthorityFault fault : EnumSet.complementOf(EnumSet.of(AuthorityFault.FLOOD))) {
-            if (dice.chance(perMille)) {
-                faults.add(fault);
-            }
-        }
+        faults.removeIf(_ -> !dice.chance(perMille));
         if (dice.chance(20)) {
             faults.add(AuthorityFault.FLOOD);
         }

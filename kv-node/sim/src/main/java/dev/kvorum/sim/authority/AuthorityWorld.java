@@ -1,5 +1,6 @@
 package dev.kvorum.sim.authority;
 
+import java.util.stream.IntStream;
 import dev.kvorum.core.authority.AuthorityCodec;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -71,14 +72,8 @@ final class AuthorityWorld extends SimulatedWorld {
     }
 
     private static Bootstrap document(int nodes) {
-        List<RingNode> places = new ArrayList<>();
-        List<NodeId> voters = new ArrayList<>();
-        for (int address = 0; address < nodes; address++) {
-            places.add(place(address));
-            if (address < (nodes >= 5 ? 5 : 3)) {
-                voters.add(idOf(address));
-            }
-        }
+        List<RingNode> places = IntStream.range(0, nodes).mapToObj(AuthorityWorld::place).toList();
+        List<NodeId> voters = places.stream().limit(nodes >= 5 ? 5 : 3).map(RingNode::id).toList();
         return new Bootstrap(
                 CLUSTER,
                 1,

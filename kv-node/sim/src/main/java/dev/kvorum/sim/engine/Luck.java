@@ -46,14 +46,7 @@ public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice cha
     }
 
     private static Luck splitFrom(long seed) {
-        SplittableRandom root = new SplittableRandom(seed);
-        return new Luck(
-                new Dice(root.split()),
-                new Dice(root.split()),
-                new Dice(root.split()),
-                new Dice(root.split()),
-                new Dice(root.split()),
-                new Dice(root.split()),
-                new Dice(root.split()));
+        Dice root = new Dice(new SplittableRandom(seed));
+        return new Luck(root.split(), root.split(), root.split(), root.split(), root.split(), root.split(), root.split());
     }
 }

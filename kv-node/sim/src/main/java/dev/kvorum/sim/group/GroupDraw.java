@@ -64,13 +64,9 @@ final class GroupDraw {
     }
 
     private static EnumSet<GroupFault> faults(Dice dice) {
-        EnumSet<GroupFault> faults = EnumSet.noneOf(GroupFault.class);
+        EnumSet<GroupFault> faults = EnumSet.range(GroupFault.KILL, GroupFault.CLOCK_JUMP);
         int perMille = dice.of(150, 400, 800);
-        for (GroupFault fault : EnumSet.range(GroupFault.KILL, GroupFault.CLOCK_JUMP)) {
-            if (dice.chance(perMille)) {
-                faults.add(fault);
-            }
-        }
+        faults.removeIf(_ -> !dice.chance(perMille));
         return faults;
     }
 

@@ -140,12 +140,7 @@ final class Steward {
      * a majority of its voters.
      */
     boolean canSpare(GroupNode node) {
-        for (Configuration configuration : world.checker().possible()) {
-            if (configuration.isVoter(node.id()) && usable(configuration) - 1 < configuration.majority()) {
-                return false;
-            }
-        }
-        return true;
+        return world.checker().possible().stream().noneMatch(known -> known.isVoter(node.id()) && usable(known) - 1 < known.majority());
     }
 
     private int usable(Configuration configuration) {

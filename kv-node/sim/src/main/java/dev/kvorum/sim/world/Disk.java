@@ -121,6 +121,12 @@ public final class Disk {
         return visible.objects.get(key);
     }
 
+    /** The object that a read of the key finds now. */
+    public KvObject object(Key key) {
+        byte[] stored = read(key);
+        return stored == null ? KvObject.ABSENT : KvObject.decode(stored);
+    }
+
     /** The object that the key will have when all queued writes are done. */
     public KvObject newest(Key key) {
         byte[] newest = read(key);

@@ -397,8 +397,7 @@ public final class Loop implements LaneLoop.Shell {
                     ? new ReplicationInput.Loaded(loadId, KvObject.ABSENT)
                     : new ReplicationInput.LoadFailed(loadId);
         }
-        byte[] stored = node.disk().read(key);
-        return new ReplicationInput.Loaded(loadId, stored == null ? KvObject.ABSENT : KvObject.decode(stored));
+        return new ReplicationInput.Loaded(loadId, node.disk().object(key));
     }
 
     private void scan(ReplicationEffect.Scan scan) {
@@ -408,12 +407,7 @@ public final class Loop implements LaneLoop.Shell {
         }
         List<Key> page = node.disk().page(scan.slots().first(), scan.slots().end() - 1, scan.after());
         List<ReplicationMessage.StoredObject> objects = new ArrayList<>(page.size());
-        for (Key key : page) {
-            byte[] stored = node.disk().read(key);
-            if (stored != null) {
-                objects.add(new ReplicationMessage.StoredObject(key, KvObject.decode(stored)));
-            }
-        }
+        page.forEach(key -> objects.add(new ReplicationMessage.StoredObject(key, node.disk().object(key))));
         var end = node.disk().isLastPage(page) ? ReplicationMessage.End.LAST : ReplicationMessage.End.MORE;
         step(new ReplicationInput.Scanned(scan.scanId(), objects, end));
     }
