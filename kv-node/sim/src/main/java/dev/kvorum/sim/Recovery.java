@@ -197,7 +197,9 @@ final class Recovery {
     }
 
     private List<Node> voters(int shard) {
-        return world.nodes().stream().filter(node -> isLiveReplica(node, shard) && (!node.isTorn() || canMerge(node))).toList();
+        return world.nodes().stream()
+                .filter(node -> isLiveReplica(node, shard) && (!node.isTorn() || canMerge(node)))
+                .toList();
     }
 
     /**
@@ -225,7 +227,9 @@ final class Recovery {
     }
 
     private boolean membersAgree() {
-        List<Node> live = world.nodes().stream().filter(node -> !dead.contains(node.index())).toList();
+        List<Node> live = world.nodes().stream()
+                .filter(node -> !dead.contains(node.index()))
+                .toList();
         List<NodeId> up = live.stream().map(Node::id).toList();
         return live.stream().allMatch(node -> holdsAlive(node, up));
     }
@@ -305,11 +309,14 @@ final class Recovery {
     }
 
     private boolean replicasHold(Key key, KvObject object) {
-        return voters(shardOf(key)).stream().allMatch(node -> node.disk().object(key).equals(object));
+        return voters(shardOf(key)).stream()
+                .allMatch(node -> node.disk().object(key).equals(object));
     }
 
     private boolean isQuiet() {
-        return world.nodes().stream().flatMap(node -> node.machines().stream()).noneMatch(machine -> machine.operationsInFlight() > 0 || machine.pendingStores() > 0);
+        return world.nodes().stream()
+                .flatMap(node -> node.machines().stream())
+                .noneMatch(machine -> machine.operationsInFlight() > 0 || machine.pendingStores() > 0);
     }
 
     // ---- agreement

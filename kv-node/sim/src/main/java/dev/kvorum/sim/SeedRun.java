@@ -119,7 +119,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 new Checkers(checker, new ClockChecker(clocks)),
                 seed);
         once = new OnceClients(world, this, luck.settings().split());
-        led = new LeaderRun(world, drawn, settings.load(), this::excusedUntilUs, luck.settings().split());
+        led = new LeaderRun(
+                world,
+                drawn,
+                settings.load(),
+                this::excusedUntilUs,
+                luck.settings().split());
         caches = drawn == Scenario.CACHE
                 ? new CacheClients(world, this::excusedUntilUs, luck.settings().split())
                 : null;
@@ -254,7 +259,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (world.isLed(key)) {
             led.onStore(node, key, object);
         } else {
-            int write = node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);
+            int write =
+                    node.decided().knowsBucket(key.bucket()) ? node.decided().write(key.bucket()) : write(key);
             if (checker.onStored(key, object, homeSinceUs, write)) {
                 rows.onIssued(node, key);
             }

@@ -2,7 +2,6 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.sim.load.LeaderRequests;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.lane.RepairLimits;
@@ -20,6 +19,7 @@ import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
+import dev.kvorum.sim.load.LeaderRequests;
 import dev.kvorum.sim.swarm.Chaos;
 import dev.kvorum.sim.swarm.Draw;
 import dev.kvorum.sim.swarm.RunSettings;

@@ -2,11 +2,11 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.sim.world.World;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.step.Machine;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.swarm.Scenario;
+import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings;
 import dev.kvorum.testkit.Shell;
 import java.io.ByteArrayOutputStream;

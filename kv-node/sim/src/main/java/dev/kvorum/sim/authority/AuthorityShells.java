@@ -1,14 +1,13 @@
 package dev.kvorum.sim.authority;
 
-import java.util.TreeSet;
-import dev.kvorum.core.consensus.log.Damage;
-import dev.kvorum.core.authority.state.Seat;
-import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.authority.state.Seat;
 import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.consensus.ConsensusConfig;
 import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.consensus.log.Damage;
 import dev.kvorum.core.consensus.log.ReplicaId;
 import dev.kvorum.core.node.AuthorityGroup;
 import dev.kvorum.core.ring.Bootstrap;
@@ -17,6 +16,7 @@ import dev.kvorum.sim.engine.Costs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** The members of one simulated authority, what they all start with, and their checker. */

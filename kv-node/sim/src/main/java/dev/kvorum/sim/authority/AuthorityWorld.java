@@ -1,6 +1,5 @@
 package dev.kvorum.sim.authority;
 
-import java.util.stream.IntStream;
 import dev.kvorum.core.authority.AuthorityCodec;
 import dev.kvorum.core.authority.AuthorityMessage;
 import dev.kvorum.core.authority.command.VolumeId;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** The simulated nodes of one cluster, the impostors that try to join it, their network, and all pending events. */
 final class AuthorityWorld extends SimulatedWorld {
@@ -72,8 +72,10 @@ final class AuthorityWorld extends SimulatedWorld {
     }
 
     private static Bootstrap document(int nodes) {
-        List<RingNode> places = IntStream.range(0, nodes).mapToObj(AuthorityWorld::place).toList();
-        List<NodeId> voters = places.stream().limit(nodes >= 5 ? 5 : 3).map(RingNode::id).toList();
+        List<RingNode> places =
+                IntStream.range(0, nodes).mapToObj(AuthorityWorld::place).toList();
+        List<NodeId> voters =
+                places.stream().limit(nodes >= 5 ? 5 : 3).map(RingNode::id).toList();
         return new Bootstrap(
                 CLUSTER,
                 1,

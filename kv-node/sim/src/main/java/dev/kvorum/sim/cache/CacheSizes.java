@@ -85,7 +85,8 @@ public final class CacheSizes {
         // After restarts only a sweep finds the pages of deleted keys, and that needs all replicas.
         boolean judgesPages = newest.rows().stream()
                 .allMatch(row -> world.answering(row).size() == row.replicas().size());
-        List<Value> values = world.answering().stream().flatMap(node -> atHome(node, bucket))
+        List<Value> values = world.answering().stream()
+                .flatMap(node -> atHome(node, bucket))
                 .filter(value -> !value.key.isHidden()
                         || (judgesPages
                                 && excusedUntilUs.applyAsLong(value.key) == 0

@@ -1,6 +1,5 @@
 package dev.kvorum.sim.group;
 
-import java.util.List;
 import dev.kvorum.core.consensus.Consensus;
 import dev.kvorum.core.consensus.log.Configuration;
 import dev.kvorum.sim.check.WitnessChecker;
@@ -9,6 +8,7 @@ import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.SimulatedWorld;
 import dev.kvorum.sim.engine.Trail;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Simulates one Raft group for one seed: faults first, then the recovery. */

@@ -96,5 +96,4 @@ final class GroupWorld extends SimulatedWorld {
     private static int indexOf(ReplicaId id) {
         return id.node().low();
     }
-
 }

@@ -140,7 +140,8 @@ final class Steward {
      * a majority of its voters.
      */
     boolean canSpare(GroupNode node) {
-        return world.checker().possible().stream().noneMatch(known -> known.isVoter(node.id()) && usable(known) - 1 < known.majority());
+        return world.checker().possible().stream()
+                .noneMatch(known -> known.isVoter(node.id()) && usable(known) - 1 < known.majority());
     }
 
     private int usable(Configuration configuration) {

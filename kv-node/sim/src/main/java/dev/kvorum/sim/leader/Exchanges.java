@@ -2,7 +2,6 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.sim.engine.Action;
 import dev.kvorum.core.command.SpilledAnswer;
 import dev.kvorum.core.command.Upload;
 import dev.kvorum.core.redis.tree.ChunkedString;
@@ -16,6 +15,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireWriter;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.load.LeaderRequests;

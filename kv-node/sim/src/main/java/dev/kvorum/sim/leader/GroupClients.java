@@ -2,10 +2,10 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.sim.engine.Action;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;

@@ -52,8 +52,7 @@ final class QueueClients {
         this.dice = dice;
         // Splitting draws from the dice, which would change the kept seeds of other planted bugs.
         Area area = world.settings().flaws().area();
-        this.fields =
-                area == Area.NONE || area == Area.EXPIRY ? new FieldClients(exchanges, dice.split()) : null;
+        this.fields = area == Area.NONE || area == Area.EXPIRY ? new FieldClients(exchanges, dice.split()) : null;
     }
 
     void begin() {
@@ -87,7 +86,8 @@ final class QueueClients {
     }
 
     private void repeat(Supplier<Words> commands, Consumer<Answer> check) {
-        exchanges.later(dice.between(0L, 150_000L), () -> send(commands.get(), check.andThen(_ -> repeat(commands, check))));
+        exchanges.later(
+                dice.between(0L, 150_000L), () -> send(commands.get(), check.andThen(_ -> repeat(commands, check))));
     }
 
     private Words push() {

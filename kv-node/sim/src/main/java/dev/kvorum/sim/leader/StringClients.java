@@ -2,7 +2,6 @@ package dev.kvorum.sim.leader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kvorum.sim.engine.Action;
 import dev.kvorum.core.command.Upload;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
@@ -12,6 +11,7 @@ import dev.kvorum.core.request.Uploaded;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.version.Kind;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import java.util.Arrays;

@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Disk {
 
-
     /** A write to the disk that has not finished. */
     @SuppressWarnings("ArrayRecordComponent") // compared by identity only
     record Write(Loop asker, long storeId, Key key, byte[] object, Durability durability, long hashChange) {}

@@ -407,7 +407,8 @@ public final class Loop implements LaneLoop.Shell {
         }
         List<Key> page = node.disk().page(scan.slots().first(), scan.slots().end() - 1, scan.after());
         List<ReplicationMessage.StoredObject> objects = new ArrayList<>(page.size());
-        page.forEach(key -> objects.add(new ReplicationMessage.StoredObject(key, node.disk().object(key))));
+        page.forEach(key ->
+                objects.add(new ReplicationMessage.StoredObject(key, node.disk().object(key))));
         var end = node.disk().isLastPage(page) ? ReplicationMessage.End.LAST : ReplicationMessage.End.MORE;
         step(new ReplicationInput.Scanned(scan.scanId(), objects, end));
     }

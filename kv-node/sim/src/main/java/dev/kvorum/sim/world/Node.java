@@ -1,13 +1,12 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.node.NodeMachine;
-import dev.kvorum.core.node.NodeEffect;
-import java.util.TreeMap;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.membership.Membership;
+import dev.kvorum.core.node.NodeEffect;
 import dev.kvorum.core.node.NodeInput;
+import dev.kvorum.core.node.NodeMachine;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.node.lane.Lanes;
@@ -30,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package dev.kvorum.sim.world;
 
-import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.authority.rules.VoterChoice;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -24,6 +23,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.sim.authority.Agreed;
 import dev.kvorum.sim.authority.AuthorityShells;
 import dev.kvorum.sim.authority.Volume;
