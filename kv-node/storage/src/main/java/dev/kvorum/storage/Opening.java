@@ -22,7 +22,6 @@ import dev.kvorum.storage.recovery.Arrival;
 import dev.kvorum.storage.recovery.ArrivalRecord;
 import dev.kvorum.storage.recovery.Inspection;
 import dev.kvorum.storage.recovery.Passage;
-import dev.kvorum.storage.recovery.Renewal;
 import dev.kvorum.storage.recovery.StoreMaking;
 import dev.kvorum.storage.rocks.CompactionRoom;
 import dev.kvorum.storage.rocks.DamageLog;
@@ -78,7 +77,7 @@ final class Opening {
                         "the data directory " + files.dataDir() + " has changed while it was opened; restart the node");
             }
             Identity identity = Identity.mint(config.name());
-            new Renewal(files, making, passage).replaceBy(making.make(identity, Optional.empty()));
+            making.replaceBy(making.make(identity, Optional.empty()));
             return openMade(lock, identity);
         });
     }
@@ -119,7 +118,7 @@ final class Opening {
         if (refused.isPresent()) {
             return refused.get();
         }
-        Renewal.resume(files);
+        making.resume();
         return work.with(lock);
     }
 
@@ -146,12 +145,8 @@ final class Opening {
 
     private static boolean holdsStorage(Recovery verdict) {
         return switch (verdict) {
-            case Recovery.Fresh fresh -> true;
-            case Recovery.Clean clean -> true;
-            case Recovery.AfterKernelRestart restarted -> true;
-            case Recovery.Amnesia amnesia -> false;
-            case Recovery.Refused refused -> false;
-            case Recovery.Unavailable unavailable -> false;
+            case Recovery.Fresh _, Recovery.Clean _, Recovery.AfterKernelRestart _ -> true;
+            case Recovery.Amnesia _, Recovery.Refused _, Recovery.Unavailable _ -> false;
         };
     }
 
@@ -175,7 +170,7 @@ final class Opening {
             return new Recovery.Refused("the data directory " + files.dataDir()
                     + " has changed since it was found damaged (" + verdict.damage() + "); restart the node");
         }
-        new Renewal(files, making, passage).renew(config.name(), told);
+        making.renew(config.name(), told);
         return openMade(lock, IdentityFile.read(files.identity()).orElseThrow());
     }
 
