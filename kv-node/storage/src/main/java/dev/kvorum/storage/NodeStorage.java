@@ -1,7 +1,6 @@
 package dev.kvorum.storage;
 
 import dev.kvorum.core.lane.ReplicationInput.Room;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.storage.commit.AwaitedCommit;
 import dev.kvorum.storage.commit.Change;
@@ -49,7 +48,7 @@ import org.rocksdb.RocksDBException;
  */
 public final class NodeStorage implements AutoCloseable {
 
-    private static final byte META_PREFIX = 'm';
+    private static final String META_PREFIX = "m";
     private static final long STALL_NANOS = 500_000_000;
 
     private final OpenStore open;
@@ -375,13 +374,7 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     private void stand(Completeness completeness) {
-        if (reading.enter()) {
-            try {
-                open.volume().commit().stand(completeness);
-            } finally {
-                reading.exit();
-            }
-        }
+        reading.runIfOpen(() -> open.volume().commit().stand(completeness));
     }
 
     /** Whether free disk space is below the reserve. Client writes are refused until space is freed. */
@@ -412,13 +405,7 @@ public final class NodeStorage implements AutoCloseable {
     /** Records damage that RocksDB did not notice: an object that does not match its own checksum. */
     public Damage damaged(int slot, int bucket, byte[] key) {
         Damage damage = RocksErrors.damagedObject(StoredKey.of(slot, bucket, key));
-        if (reading.enter()) {
-            try {
-                open.damages().meet(damage);
-            } finally {
-                reading.exit();
-            }
-        }
+        upkeep.giveUp(damage);
         return damage;
     }
 
@@ -496,31 +483,20 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
-    private interface FileChange {
-        void make() throws IOException;
-    }
-
-    private void changeFiles(FileChange change) throws IOException {
-        if (!reading.enter()) {
-            throw new IOException("the storage is closed");
-        }
+    private void changeFiles(Gate.Use<IOException> change) throws IOException {
+        reading.enterOrThrow();
         try {
-            change.make();
+            change.run();
         } finally {
             reading.exit();
         }
     }
 
     void commitBlocking(String what, Change change) throws IOException {
-        AwaitedCommit awaited = new AwaitedCommit(what);
-        awaited.await(committer.submitAnyway(new WriteOp(change, Durability.FSYNC, 0, awaited)));
+        committer.commitBlocking(change, new AwaitedCommit(what));
     }
 
     private static byte[] metaKey(String name) {
-        byte[] text = name.getBytes(StandardCharsets.UTF_8);
-        byte[] key = new byte[text.length + 1];
-        key[0] = META_PREFIX;
-        System.arraycopy(text, 0, key, 1, text.length);
-        return key;
+        return (META_PREFIX + name).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -196,9 +196,7 @@ final class StoreReader {
     }
 
     void each(Family family, byte[] from, byte[] to, RocksStore.Visitor visitor) throws IOException {
-        if (!gate.enter()) {
-            throw new IOException("the storage is closed");
-        }
+        gate.enterOrThrow();
         try {
             store.each(family, from, to, visitor);
         } catch (RocksDBException failure) {

@@ -1,12 +1,10 @@
 package dev.kvorum.storage;
 
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.AwaitedCommit;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Committer;
 import dev.kvorum.storage.commit.Gate;
-import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.Damage;
 import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.files.StoreFiles;
@@ -60,16 +58,11 @@ public final class Upkeep {
 
     /** The tables of all column families; none once the storage is closed. */
     public List<Table> tables() {
-        if (!gate.enter()) {
-            return List.of();
-        }
-        try {
-            return open.store().database().getLiveFilesMetaData().stream()
-                    .map(live -> new Table(Path.of(live.path(), live.fileName()), live.size()))
-                    .toList();
-        } finally {
-            gate.exit();
-        }
+        return gate.getOr(
+                List.of(),
+                () -> open.store().database().getLiveFilesMetaData().stream()
+                        .map(live -> new Table(Path.of(live.path(), live.fileName()), live.size()))
+                        .toList());
     }
 
     /**
@@ -138,35 +131,22 @@ public final class Upkeep {
 
     /** Records damage as if a read had found it. The next open then reports lost data ({@link Recovery.Amnesia}). */
     public void giveUp(Damage damage) {
-        if (gate.enter()) {
-            try {
-                open.damages().meet(damage);
-            } finally {
-                gate.exit();
-            }
-        }
+        gate.runIfOpen(() -> open.damages().meet(damage));
     }
 
     /** Deletes {@code store.former}, where a replaced store is kept. Returns whether it existed. */
     public boolean deleteFormer() throws IOException {
-        if (!gate.enter()) {
-            return false;
-        }
-        try {
+        return gate.getOr(false, () -> {
             Path former = open.volume().names().former();
             boolean existed = DurableFiles.exists(former);
             DurableFiles.deleteTree(former);
             return existed;
-        } finally {
-            gate.exit();
-        }
+        });
     }
 
     /** Marks the volume with at least this format number, so that older releases refuse it. Durable on return. */
     public void raiseFormat(int format) throws IOException {
-        if (!gate.enter()) {
-            throw new IOException("the storage is closed");
-        }
+        gate.enterOrThrow();
         try {
             open.volume().raiseFormat(format);
         } finally {
@@ -176,14 +156,7 @@ public final class Upkeep {
 
     /** About how many bytes these slots take in tables and memtables; 0 once the storage is closed. */
     public long sizeBytes(SlotRange slots) {
-        if (!gate.enter()) {
-            return 0;
-        }
-        try {
-            return open.store().sizeBytes(slots);
-        } finally {
-            gate.exit();
-        }
+        return gate.getOr(0L, () -> open.store().sizeBytes(slots));
     }
 
     /**
@@ -270,17 +243,15 @@ public final class Upkeep {
             throw new IOException("too little room to flush");
         }
         if (ask(open.store()::hasFailedInBackground)) {
-            var awaited = new AwaitedCommit("the write before a flush").within(MAX_WRITE_WAIT);
             var nothing = new Change.Together(List.of());
-            awaited.await(committer.submitAnyway(new WriteOp(nothing, Durability.FSYNC, 0, awaited)));
+            committer.commitBlocking(nothing, new AwaitedCommit("the write before a flush").within(MAX_WRITE_WAIT));
         }
     }
 
     private void deleteTables(SlotRange slots) throws IOException {
         if (ask(() -> open.store().hasTablesWithin(slots)) && !open.space().isExhausted()) {
-            var awaited = new AwaitedCommit("the deletion of tables");
             var change = new Change.FreeSlots(slots.first(), slots.end());
-            awaited.await(committer.submitAnyway(new WriteOp(change, Durability.FSYNC, 0, awaited)));
+            committer.commitBlocking(change, new AwaitedCommit("the deletion of tables"));
         }
     }
 

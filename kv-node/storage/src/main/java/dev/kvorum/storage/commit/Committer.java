@@ -102,6 +102,11 @@ public final class Committer implements AutoCloseable {
         return submitted;
     }
 
+    /** Submits the change with {@link #submitAnyway}, and blocks until it is synced. */
+    public void commitBlocking(Change change, AwaitedCommit awaited) throws IOException {
+        awaited.await(submitAnyway(new WriteOp(change, Durability.FSYNC, 0, awaited)));
+    }
+
     /** Like {@link #submitAnyway}, but the caller calls {@link #wake}. */
     public Submitted queueAnyway(WriteOp op) {
         if (!submitting.enter()) {

@@ -1,5 +1,6 @@
 package dev.kvorum.storage.commit;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
@@ -30,6 +31,16 @@ public final class Gate implements AutoCloseable {
 
     private final AtomicLongArray inside = new AtomicLongArray((STRIPES + 1) * SPACING);
     private final AtomicReference<State> state = new AtomicReference<>(State.OPEN);
+
+    /** A use of the guarded resource. */
+    public interface Use<E extends Exception> {
+        void run() throws E;
+    }
+
+    /** A use of the guarded resource that has a result. */
+    public interface Query<T, E extends Exception> {
+        T get() throws E;
+    }
 
     private enum State {
         OPEN,
@@ -71,6 +82,33 @@ public final class Gate implements AutoCloseable {
      */
     public void exit() {
         inside.getAndDecrement(stripe());
+    }
+
+    /** Runs the use between {@link #enter} and {@link #exit}. Returns false instead if the gate is closed. */
+    public <E extends Exception> boolean runIfOpen(Use<E> use) throws E {
+        return getOr(false, () -> {
+            use.run();
+            return true;
+        });
+    }
+
+    /** Runs the query between {@link #enter} and {@link #exit}, unless the gate is closed. */
+    public <T, E extends Exception> T getOr(T ifClosed, Query<T, E> query) throws E {
+        if (!enter()) {
+            return ifClosed;
+        }
+        try {
+            return query.get();
+        } finally {
+            exit();
+        }
+    }
+
+    /** Like {@link #enter}, but throws if the gate is closed. */
+    public void enterOrThrow() throws IOException {
+        if (!enter()) {
+            throw new IOException("the storage is closed");
+        }
     }
 
     public boolean isClosed() {

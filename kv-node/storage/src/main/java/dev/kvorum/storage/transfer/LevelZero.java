@@ -40,18 +40,13 @@ final class LevelZero {
 
     /** Whether files of these slots would land in level 0 if they were ingested now. */
     boolean wouldGet(SlotRange slots) throws RocksDBException {
-        if (!gate.enter()) {
-            return false;
-        }
-        try {
+        return gate.getOr(false, () -> {
             ColumnFamilyHandle data = store.family(Family.DATA);
             long firstInUse = store.database().getLongProperty(data, "rocksdb.base-level");
             return store.database().getColumnFamilyMetaData(data).levels().stream()
                     .filter(level -> level.level() >= firstInUse)
                     .allMatch(level -> level.files().stream().anyMatch(table -> overlaps(table, slots)));
-        } finally {
-            gate.exit();
-        }
+        });
     }
 
     private static boolean overlaps(SstFileMetaData table, SlotRange slots) {

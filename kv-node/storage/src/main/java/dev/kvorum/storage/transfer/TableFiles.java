@@ -65,9 +65,7 @@ final class TableFiles implements AutoCloseable {
 
     private static ColumnFamilyOptions optionsOfObjects(RocksStore store, Gate gate)
             throws IOException, RocksDBException {
-        if (!gate.enter()) {
-            throw new IOException("the storage is closed");
-        }
+        gate.enterOrThrow();
         try {
             return store.family(Family.DATA).getDescriptor().getOptions();
         } finally {

@@ -1,11 +1,9 @@
 package dev.kvorum.storage.transfer;
 
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.commit.AwaitedCommit;
 import dev.kvorum.storage.commit.Change;
 import dev.kvorum.storage.commit.Gate;
-import dev.kvorum.storage.commit.WriteOp;
 import dev.kvorum.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,11 +37,11 @@ public final class Transfers {
     /** Begins to read the objects that the slots hold now. That includes every write that was answered. */
     public SlotExport export(SlotRange slots) {
         SlotExport export = new SlotExport(parts, exports::remove);
-        Runnable begin = () -> {
+        boolean isOpen = gate.runIfOpen(() -> {
             exports.add(export);
             export.begin(slots);
-        };
-        if (!whileOpen(begin)) {
+        });
+        if (!isOpen) {
             export.close();
         }
         return export;
@@ -53,7 +51,7 @@ public final class Transfers {
     public SlotImport begin(SlotRange slots) {
         TableFiles files = new TableFiles(parts.store(), gate, compressing, newDirectory());
         SlotImport begun = new SlotImport(parts, levelZero, slots, files, imports::remove);
-        if (!whileOpen(() -> imports.add(begun))) {
+        if (!gate.runIfOpen(() -> imports.add(begun))) {
             begun.close();
         }
         return begun;
@@ -70,26 +68,7 @@ public final class Transfers {
 
     /** Whether an import into these slots would be accepted now, because they are known to hold no object. */
     public boolean isEmpty(SlotRange slots) {
-        if (!gate.enter()) {
-            return false;
-        }
-        try {
-            return parts.isEmpty(slots);
-        } finally {
-            gate.exit();
-        }
-    }
-
-    private boolean whileOpen(Runnable work) {
-        if (!gate.enter()) {
-            return false;
-        }
-        try {
-            work.run();
-            return true;
-        } finally {
-            gate.exit();
-        }
+        return gate.getOr(false, () -> parts.isEmpty(slots));
     }
 
     /**
@@ -101,15 +80,12 @@ public final class Transfers {
         DurableFiles.deleteTree(parts.volume().names().imports());
         Optional<SlotRange> arriving = Ingestion.arriving(parts.store());
         if (arriving.isPresent() && rehash.test(arriving.get())) {
-            AwaitedCommit awaited = new AwaitedCommit("the hashes of " + arriving.get());
-            awaited.await(parts.committer().submitAnyway(new WriteOp(settled(), Durability.FSYNC, 0, awaited)));
+            parts.committer().commitBlocking(settled(), new AwaitedCommit("the hashes of " + arriving.get()));
         }
     }
 
     private Change settled() throws IOException, RocksDBException {
-        if (!gate.enter()) {
-            throw new IOException("the storage is closed");
-        }
+        gate.enterOrThrow();
         try {
             return Ingestion.settled(parts.store());
         } finally {
