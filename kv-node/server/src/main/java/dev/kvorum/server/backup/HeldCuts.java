@@ -65,10 +65,7 @@ final class HeldCuts {
     /** Closing may delete table files, so it does not run on the control loop. */
     private void close(@Nullable SlotExport export) {
         if (export != null) {
-            var _ = Workers.call(context.owner(), () -> {
-                export.close();
-                return export;
-            });
+            var _ = Workers.run(context.owner(), export::close);
         }
     }
 }

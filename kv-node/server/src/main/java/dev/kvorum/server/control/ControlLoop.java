@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.membership.LocalNode;
+import dev.kvorum.core.membership.Member;
 import dev.kvorum.core.membership.MemberView;
 import dev.kvorum.core.membership.Membership;
 import dev.kvorum.core.membership.MembershipConfig;
@@ -23,6 +24,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.address.Addresses;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.PeerTls;
@@ -39,7 +41,9 @@ import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -48,8 +52,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs membership, and owns the membership port, UDP and TCP. Everything runs on the control loop; only {@link #view()}
- * and {@link #begunMs()} may be called from other threads.
+ * Runs membership, and owns the membership port, UDP and TCP. Everything runs on the control loop; only
+ * {@link #view()}, {@link #members()} and {@link #begunMs()} may be called from other threads.
  */
 public final class ControlLoop {
 
@@ -145,6 +149,29 @@ public final class ControlLoop {
 
     public MemberView view() {
         return view;
+    }
+
+    /**
+     * Describes each member of the cluster, including for how long it has been in its state, such as alive or suspect.
+     * Durations are counted from {@link #begunMs()} at the earliest
+     */
+    public List<MemberRow> members() {
+        MemberView seen = view;
+        long nowMs = Clock.nowMs();
+        List<MemberRow> rows = new ArrayList<>();
+        for (Member member : seen.members().values()) {
+            rows.add(new MemberRow(
+                    member.id(),
+                    member.profile().name(),
+                    member.profile().zone(),
+                    member.state().name().toLowerCase(Locale.ROOT),
+                    member.incarnation(),
+                    member.profile().host(),
+                    member.heartbeat(),
+                    nowMs - Math.max(member.sinceMs(), begunMs),
+                    member.score()));
+        }
+        return rows;
     }
 
     /** When this node began to gossip, in milliseconds of {@link Clock#nowMs}; 0 before that. */

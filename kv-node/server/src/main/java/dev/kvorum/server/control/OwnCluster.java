@@ -12,6 +12,8 @@ import dev.kvorum.core.node.link.ControlMessage;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Move;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityView;
@@ -126,17 +128,16 @@ public final class OwnCluster implements AuthorityControl {
                     return AuthorityStart.of(config, opened, kept);
                 })
                 .compose(start -> Workers.call(vertx, start::read)
-                        .compose(parts -> Contexts.on(context, () -> begin(start, parts))));
+                        .compose(parts -> Contexts.run(context, () -> begin(start, parts))));
     }
 
-    private Future<Void> begin(AuthorityStart start, AuthorityShell.Parts parts) {
+    private void begin(AuthorityStart start, AuthorityShell.Parts parts) {
         EnrolmentShell begun = new EnrolmentShell(context, start, parts, node, processEnd);
         begun.loads.countBy(ownRequests);
         inquiries.begin(begun);
         enrolment = begun;
         control.enrol(begun);
         begun.begin(parts.found());
-        return Future.succeededFuture();
     }
 
     public Future<Founding> found(Bootstrap sent) {
@@ -291,7 +292,35 @@ public final class OwnCluster implements AuthorityControl {
     public List<Reading> readings() {
         EnrolmentShell begun = enrolment;
         List<Reading> readings = new ArrayList<>(begun == null ? List.of() : begun.readings());
-        readings.addAll(TransitionReadings.of(authority().state(), sizes));
+        readings.addAll(transitionReadings(authority().state()));
+        return readings;
+    }
+
+    /**
+     * Metrics of the shard moves that a running ring change causes. Every node reports the figures of the whole
+     * cluster, so they must not be summed over nodes.
+     */
+    private List<Reading> transitionReadings(AuthorityState state) {
+        List<Row> rows = state.rows();
+        int left = state.history().target().movesFrom(rows);
+        if (left > 0) {
+            // Refresh the estimated shard size in the background, for the next metrics scrape to show.
+            var _ = sizes.estimate(state);
+        }
+        List<Reading> readings = new ArrayList<>();
+        readings.add(Reading.of(
+                "transition_moves_remaining", "Replicas that have yet to move, in the whole cluster.", left));
+        readings.add(Reading.of(
+                "transition_bytes_remaining",
+                "Estimated size of the replicas that have yet to move, in the whole cluster.",
+                left * sizes.latest(state)));
+        for (Move.Stage stage : Move.Stage.values()) {
+            long moves = rows.stream()
+                    .filter(row -> row.move() != null && row.move().stage() == stage)
+                    .count();
+            readings.add(Reading.of(
+                    "transition_moves", "Moves under way in the whole cluster.", "stage", stage.word(), moves));
+        }
         return readings;
     }
 

@@ -7,7 +7,6 @@ import dev.kvorum.storage.Retirement;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -27,10 +26,6 @@ public final class ProcessEnd {
     private final Runnable halt;
     private final AtomicBoolean decided = new AtomicBoolean();
     private final Promise<Void> retired = Promise.promise();
-
-    interface Task {
-        void run() throws IOException;
-    }
 
     /**
      * Creates the object that ends the process on a fatal error. The store need not be open yet.
@@ -115,11 +110,11 @@ public final class ProcessEnd {
      * Runs a task that records what the node has to do after the restart, then ends the process. Only the first call
      * has an effect, because later failures usually follow from the first.
      */
-    void endAfter(Task task, String next) {
+    void endAfter(Workers.Task task, String next) {
         endAfter(task, Level.WARN, next);
     }
 
-    private void endAfter(Task task, Level level, String next) {
+    private void endAfter(Workers.Task task, Level level, String next) {
         if (!decided.compareAndSet(false, true)) {
             return;
         }
@@ -133,15 +128,10 @@ public final class ProcessEnd {
      * Runs a write to the store on a worker thread, and then {@code then}. If the write fails, ends the process
      * instead; the next start checks what is on the disk.
      */
-    void write(Task task, Runnable then) {
-        Workers.call(vertx, () -> {
-                    task.run();
-                    return true;
-                })
-                .onSuccess(kept -> then.run())
-                .onFailure(failure -> {
-                    LOG.error("cannot write the node's state to disk: exiting", failure);
-                    halt.run();
-                });
+    void write(Workers.Task task, Runnable then) {
+        Workers.run(vertx, task).onSuccess(kept -> then.run()).onFailure(failure -> {
+            LOG.error("cannot write the node's state to disk: exiting", failure);
+            halt.run();
+        });
     }
 }

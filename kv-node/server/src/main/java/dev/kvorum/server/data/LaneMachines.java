@@ -82,10 +82,9 @@ public final class LaneMachines {
         List<Future<Void>> begun = new ArrayList<>();
         for (Loop loop : loops) {
             ObjectCache cache = caches.get(begun.size());
-            begun.add(Contexts.on(loop.context(), () -> {
+            begun.add(Contexts.run(loop.context(), () -> {
                 loop.begin(lanes, machines::get, store, cache);
                 loop.adopt(first);
-                return Future.succeededFuture();
             }));
         }
         return Future.join(begun);

@@ -197,7 +197,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
      * is treated as a bug.
      */
     public Future<Void> end() {
-        return Contexts.on(context, () -> {
+        return Contexts.run(context, () -> {
             vertx.cancelTimer(tickTimer);
             if (store != null) {
                 store.close();
@@ -205,7 +205,6 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             if (programs != null) {
                 programs.close();
             }
-            return Future.succeededFuture();
         });
     }
 

@@ -64,10 +64,7 @@ final class Pins {
     /** Closing may delete table files, so it does not run on the event loop. */
     private void release(@Nullable SlotExport export) {
         if (export != null) {
-            Workers.call(vertx, () -> {
-                export.close();
-                return export;
-            });
+            Workers.run(vertx, export::close);
         }
     }
 }

@@ -4,6 +4,8 @@ import dev.kvorum.core.ring.Capacity;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.ShardLayout;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.metrics.RequestMeter.End;
+import dev.kvorum.server.metrics.RequestMeter.Verb;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -13,6 +15,7 @@ import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -116,7 +119,41 @@ public final class Metrics implements AutoCloseable {
      * The request counts and p99 latencies of the HTTP and RESP doors since the start, for {@code GET /admin/v1/stats}.
      */
     public List<Reading> requestReadings() {
-        return RequestSummary.of(List.copyOf(meters));
+        List<Reading> readings = new ArrayList<>();
+        for (Verb verb : Verb.values()) {
+            for (End end : End.values()) {
+                long count = meters.stream()
+                        .mapToLong(meter -> meter.count(verb, end))
+                        .sum();
+                String name = "requests_" + verb.word() + '_' + end.word() + "_total";
+                readings.add(Reading.of(name, "Requests since the start.", count));
+            }
+            String name = "request_" + verb.word() + "_p99_us";
+            readings.add(Reading.of(name, "The 99th percentile of request latency since the start.", p99Us(verb)));
+        }
+        return readings;
+    }
+
+    /** The upper bound of the histogram's bucket that contains the 99th percentile; 0 without requests. */
+    private long p99Us(Verb verb) {
+        long[] counts = new long[RequestMeter.BOUNDS_NS.length + 1];
+        long total = 0;
+        for (int i = 0; i < counts.length; i++) {
+            int bucket = i;
+            counts[i] = meters.stream()
+                    .mapToLong(meter -> meter.bucket(verb, bucket))
+                    .sum();
+            total += counts[i];
+        }
+        long upToHere = 0;
+        for (int i = 0; i < counts.length; i++) {
+            upToHere += counts[i];
+            if (total > 0 && upToHere * 100 >= total * 99) {
+                int bound = Math.min(i, RequestMeter.BOUNDS_NS.length - 1);
+                return RequestMeter.BOUNDS_NS[bound] / 1_000;
+            }
+        }
+        return 0;
     }
 
     @Override

@@ -27,16 +27,13 @@ import dev.kvorum.server.backup.StoreWork;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.control.ControlLoop;
 import dev.kvorum.server.control.EnrolmentShell;
-import dev.kvorum.server.control.MemberRows;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.control.ProcessEnd;
 import dev.kvorum.server.control.SharedGreetings;
 import dev.kvorum.server.data.Cuts;
 import dev.kvorum.server.data.LaneMachines;
 import dev.kvorum.server.data.Loop;
-import dev.kvorum.server.data.Outlooks;
-import dev.kvorum.server.data.Repairs;
-import dev.kvorum.server.data.StreamNews;
+import dev.kvorum.server.data.NodeLanes;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.ClusterControl;
 import dev.kvorum.server.door.ClusterControl.Founding;
@@ -70,11 +67,13 @@ import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Recovery;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,6 +87,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeProcess.class);
     private static final int START_PROBES = 10;
+    private static final int DRAIN_LOOK_MS = 50;
+    private static final int LEAVE_WAIT_MS = 2_000;
 
     final JobShell jobs;
     private final Addresses addresses = new Addresses();
@@ -98,7 +99,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private final List<Loop> loops = new ArrayList<>();
     private final Lanes lanes;
     private final NodeScripts scripts = new NodeScripts();
-    private final Outlooks outlooks;
+    private final NodeLanes allLanes;
     private final NodeMachine machine;
     private final PeerLinks links;
     private final Streams streams;
@@ -138,14 +139,13 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         contexts.data().forEach(context -> loops.add(new Loop(vertx, context, loops.size(), this, budget)));
         this.broker = new BrokerShell(this::founded, budget, loops.getFirst());
         this.lanes = new Lanes(Lanes.OF_CLUSTERS, loops.size());
-        this.outlooks = new Outlooks(loops, lanes);
+        this.allLanes = new NodeLanes(loops, lanes);
         this.machine = new NodeMachine(lanes.count());
         this.standing = machine.shown();
         var tls = new PeerTls(config.doors().keyring());
         this.links = new PeerLinks(addresses, tls, PeerLinks.SILENCE, loops);
-        var news = new StreamNews(loops, lanes);
         var limits = StreamLimits.of(config, background, slots -> joined().lacksReplica(slots));
-        this.streams = new Streams(links.streams(), contexts.sockets(), limits, () -> store().transfers(), news);
+        this.streams = new Streams(links.streams(), contexts.sockets(), limits, () -> store().transfers(), allLanes);
         this.control = new ControlLoop(vertx, addresses, tls, this::tellLoops, this::onBug);
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
@@ -215,10 +215,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     /** Like {@link #take}, but for any thread. Completes when the control loop has handled the event. */
     private Future<Void> tell(NodeInput input) {
-        return Contexts.on(contexts.control(), () -> {
-            take(input);
-            return Future.succeededFuture();
-        });
+        return Contexts.run(contexts.control(), () -> take(input));
     }
 
     /** Updates the node's lifecycle state (starting, ready, …) for an event. Call it on the control loop. */
@@ -246,14 +243,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     private void keepMerge() {
-        Workers.call(vertx, () -> {
-                    store().merged();
-                    return true;
-                })
-                .onSuccess(durable -> {
-                    tell(new NodeInput.MergeKept());
-                    LOG.info("all shards have caught up: this node counts towards quorums again");
-                });
+        Workers.run(vertx, () -> store().merged()).onSuccess(durable -> {
+            tell(new NodeInput.MergeKept());
+            LOG.info("all shards have caught up: this node counts towards quorums again");
+        });
     }
 
     @Override
@@ -439,14 +432,14 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public RepairControl repair() {
-        return new Repairs(loops);
+        return allLanes;
     }
 
     @Override
     public Future<Void> drain() {
         Future<Void> draining = tell(new NodeInput.Draining());
         contexts.control().runOnContext(here -> priming.stop());
-        return draining.compose(told -> new Stopping(vertx, config, loops).drained());
+        return draining.compose(told -> drained());
     }
 
     @Override
@@ -462,20 +455,74 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     /** Tells other nodes that this one leaves, then disconnects and closes the store. Close client ports first. */
     Future<Void> stop() {
-        Stopping stopping = new Stopping(vertx, config, loops);
-        return stopping.told(Contexts.on(contexts.control(), control::leave))
+        return told(Contexts.on(contexts.control(), control::leave))
                 .eventually(() -> Contexts.on(contexts.control(), outliers::end))
                 .eventually(() -> Contexts.on(contexts.control(), jobs::close))
-                .eventually(() -> stopping.ended(streams))
+                .eventually(() -> Workers.run(vertx, streams::close))
                 .eventually(this::closeLinks)
                 .eventually(() -> Contexts.on(contexts.control(), ownCluster::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
                 .eventually(() -> Future.join(loops.stream().map(Loop::end).toList()))
-                .eventually(() -> stopping.closed(homeScan, storage, volumeWatch));
+                .eventually(() -> closed(homeScan, storage, volumeWatch));
     }
 
     Future<Void> closeLinks() {
         return Contexts.on(loops.getFirst().context(), links::close);
+    }
+
+    /**
+     * Completes when no client request is in flight. Gives up after {@code stopGraceMs}, because connected clients may
+     * go on sending requests.
+     */
+    private Future<Void> drained() {
+        Promise<Void> idle = Promise.promise();
+        vertx.setTimer(config.node().stopGraceMs(), late -> idle.tryComplete());
+        await(idle, () -> loops.stream().mapToInt(Loop::operationsInFlight).sum() == 0);
+        return idle.future();
+    }
+
+    /** Completes when the clients' nodes have copied the replies of writes that only this node has, or at this time. */
+    Future<Void> repliesCopied(long untilMs) {
+        Promise<Void> copied = Promise.promise();
+        await(copied, () -> Clock.nowMs() >= untilMs || allLanes.machines().noneMatch(LaneMachine::owesReplies));
+        return copied.future();
+    }
+
+    private void await(Promise<Void> idle, BooleanSupplier isIdle) {
+        if (isIdle.getAsBoolean()) {
+            idle.tryComplete();
+        } else if (!idle.future().isComplete()) {
+            vertx.setTimer(DRAIN_LOOK_MS, later -> await(idle, isIdle));
+        }
+    }
+
+    /**
+     * Completes when {@code goodbye}, the announcement to the members that this node leaves, is done, or after two
+     * seconds.
+     */
+    private Future<Void> told(Future<Void> goodbye) {
+        Promise<Void> enough = Promise.promise();
+        vertx.setTimer(LEAVE_WAIT_MS, late -> enough.tryComplete());
+        goodbye.onComplete(told -> enough.tryComplete());
+        return enough.future();
+    }
+
+    /**
+     * Closes the thread for key scans, then the store, then the threads for background file checks. All arguments are
+     * null if the store was never opened.
+     */
+    private Future<Void> closed(@Nullable HomeScan scan, @Nullable NodeStorage store, @Nullable VolumeWatch watch) {
+        return Workers.run(vertx, () -> {
+            if (scan != null) {
+                scan.close();
+            }
+            if (store != null) {
+                store.close();
+            }
+            if (watch != null) {
+                watch.close();
+            }
+        });
     }
 
     // ---- what the doors show
@@ -497,22 +544,22 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public NodeId home(int shard) {
-        return outlooks.home(shard, joined().ring());
+        return allLanes.home(shard, joined().ring());
     }
 
     @Override
     public long homeRequests(int shard) {
-        return outlooks.homeRequests(shard);
+        return allLanes.homeRequests(shard);
     }
 
     @Override
     public int liveReplicas(int shard) {
-        return outlooks.liveReplicas(shard);
+        return allLanes.liveReplicas(shard);
     }
 
     @Override
     public boolean isSteady() {
-        return outlooks.areSteady();
+        return allLanes.areSteady();
     }
 
     @Override
@@ -528,17 +575,17 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public long clusterMs() {
-        return outlooks.clusterMs();
+        return allLanes.clusterMs();
     }
 
     @Override
     public boolean doubtsTime() {
-        return outlooks.doubtsTime();
+        return allLanes.doubtsTime();
     }
 
     @Override
     public List<MemberRow> members() {
-        return MemberRows.of(control.view(), control.begunMs(), Clock.nowMs());
+        return control.members();
     }
 
     @Override
@@ -555,12 +602,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public CacheUsage cacheUsage(int bucket) {
-        return Outlooks.cacheUsage(loops, bucket);
+        return allLanes.cacheUsage(bucket);
     }
 
     @Override
     public List<Reading> readings() {
-        List<Reading> readings = NodeReadings.of(loops, links, storage, founded, ownCluster);
+        List<Reading> readings = NodeReadings.of(allLanes, links, storage, founded, ownCluster);
         readings.addAll(selfWatch.readings());
         readings.addAll(outliers.readings());
         readings.addAll(streams.readings());
@@ -592,7 +639,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public ShardLeaders leaders() {
-        return outlooks.leaders(() -> joined().ring());
+        return allLanes.leaders(() -> joined().ring());
     }
 
     @Override

@@ -9,8 +9,7 @@ import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.server.control.OwnCluster;
 import dev.kvorum.server.data.Loop;
-import dev.kvorum.server.data.Outlooks;
-import dev.kvorum.server.data.Repairs;
+import dev.kvorum.server.data.NodeLanes;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.peer.PeerLinks;
@@ -36,7 +35,7 @@ final class NodeReadings {
     private NodeReadings() {}
 
     static List<Reading> of(
-            List<Loop> loops,
+            NodeLanes lanes,
             PeerLinks links,
             @Nullable NodeStorage store,
             @Nullable CurrentRing founded,
@@ -46,20 +45,19 @@ final class NodeReadings {
                 "ring_epoch",
                 "The epoch of the current ring; 0 without one.",
                 founded == null ? 0 : founded.ring().epoch());
-        all.addReplication(loops);
-        all.addLeaders(loops);
-        all.addTransactions(loops);
-        all.addClock(loops.getFirst().machines());
-        all.addRepair(new Repairs(loops).progress());
-        all.addHintsAndRemoval(
-                loops.stream().flatMap(loop -> loop.machines().stream()).toList());
+        all.addReplication(lanes);
+        all.addLeaders(lanes);
+        all.addTransactions(lanes);
+        all.addClock(lanes.loops().getFirst().machines());
+        all.addRepair(lanes.progress());
+        all.addHintsAndRemoval(lanes.machines().toList());
         if (founded != null) {
-            all.addEviction(loops, founded.buckets());
+            all.addEviction(lanes, founded.buckets());
         }
         all.addLinks(links);
         if (store != null) {
             all.addStorage(store.metrics());
-            all.addCaches(loops);
+            all.addCaches(lanes);
         }
         all.readings.addAll(ownCluster.readings());
         return all.readings;
@@ -72,79 +70,77 @@ final class NodeReadings {
                 end.getEpochSecond());
     }
 
-    private void addReplication(List<Loop> loops) {
+    private void addReplication(NodeLanes lanes) {
         for (Event event : Event.values()) {
             readings.add(Reading.of(
                     "replica_events_total",
                     "Replication events, such as forwarded requests, failovers and repairs.",
                     "event",
                     event.name().toLowerCase(Locale.ROOT),
-                    sum(loops, loop -> loop.count(event))));
+                    lanes.sum(loop -> loop.count(event))));
         }
-        add("loops_steady", "Event loops that have warmed up.", sum(loops, loop -> loop.isSteady() ? 1 : 0));
-        add("operations_in_flight", "Client requests in flight on this node.", sum(loops, Loop::operationsInFlight));
+        add("loops_steady", "Event loops that have warmed up.", lanes.sum(loop -> loop.isSteady() ? 1 : 0));
+        add("operations_in_flight", "Client requests in flight on this node.", lanes.sum(Loop::operationsInFlight));
         add(
                 "replica_hints",
                 "Writes that this node keeps for replicas that missed them.",
-                sum(loops, loop -> loop.sum(machine -> machine.hints().size())));
+                lanes.sum(loop -> loop.sum(machine -> machine.hints().size())));
         add(
                 "replica_pending_stores",
                 "Objects handed to the store and not durable yet.",
-                sum(loops, loop -> loop.sum(LaneMachine::pendingStores)));
+                lanes.sum(loop -> loop.sum(LaneMachine::pendingStores)));
     }
 
-    private void addLeaders(List<Loop> loops) {
+    private void addLeaders(NodeLanes lanes) {
         add(
                 "leader_elections_total",
                 "Shard leader elections that this node has won.",
-                sum(loops, loop -> loop.count(Event.TERM_STARTED)));
+                lanes.sum(loop -> loop.count(Event.TERM_STARTED)));
         add(
                 "leader_shards",
                 "Shards of which this node is the leader or a candidate; 0 without a leader bucket.",
-                sum(loops, loop -> loop.sum(machine -> machine.leaders().shards())));
+                lanes.sum(loop -> loop.sum(machine -> machine.leaders().shards())));
         add(
                 "leader_journal_bytes",
                 "Size of the journaled writes that this node's shard leaders have yet to store.",
-                loops.stream()
-                        .flatMap(loop -> loop.machines().stream())
+                lanes.machines()
                         .mapToLong(machine -> machine.leaders().journalBytes())
                         .sum());
     }
 
-    private void addTransactions(List<Loop> loops) {
+    private void addTransactions(NodeLanes lanes) {
         add(
                 "cross_slot_requests_total",
                 "Requests that this node has led in buckets with crossSlot.",
-                counted(loops, TransactionCounts::requests));
+                counted(lanes, TransactionCounts::requests));
         add(
                 "cross_slot_transactions_total",
                 "Requests that this node has led and that needed several slots.",
-                counted(loops, TransactionCounts::crossing));
+                counted(lanes, TransactionCounts::crossing));
         add(
                 "cross_slot_convoys_total",
                 "Groups of one or more requests across slots that shared their locks and their commit.",
-                counted(loops, TransactionCounts::convoys));
+                counted(lanes, TransactionCounts::convoys));
         add(
                 "cross_slot_restarts_total",
                 "Convoys that began again, as after a conflict or a failover.",
-                counted(loops, TransactionCounts::restarts));
+                counted(lanes, TransactionCounts::restarts));
         add(
                 "cross_slot_lock_waits_total",
                 "Times that a request found a key locked by a transaction across slots.",
-                counted(loops, TransactionCounts::lockWaits));
+                counted(lanes, TransactionCounts::lockWaits));
         add(
                 "cross_slot_lock_wait_ms_total",
                 "Time that requests have waited for locked keys.",
-                counted(loops, TransactionCounts::lockWaitMs));
+                counted(lanes, TransactionCounts::lockWaitMs));
         add(
                 "cross_slot_open_intents",
                 "Prepared changes, one for each transaction and slot, that wait for their outcome.",
-                counted(loops, TransactionCounts::intents));
+                counted(lanes, TransactionCounts::intents));
     }
 
-    private static long counted(List<Loop> loops, ToLongFunction<TransactionCounts> figure) {
-        return loops.stream()
-                .flatMap(loop -> loop.machines().stream())
+    private static long counted(NodeLanes lanes, ToLongFunction<TransactionCounts> figure) {
+        return lanes.machines()
                 .map(machine -> machine.leaders().transactionCounts())
                 .mapToLong(figure)
                 .sum();
@@ -197,10 +193,10 @@ final class NodeReadings {
                 machines.stream().mapToLong(LaneMachine::oldestDeadMs).max().orElse(0) / 1_000);
     }
 
-    private void addEviction(List<Loop> loops, List<BucketSettings> buckets) {
+    private void addEviction(NodeLanes lanes, List<BucketSettings> buckets) {
         for (int number = 0; number < buckets.size(); number++) {
             if (buckets.get(number).cacheLimit() != null) {
-                addCache(buckets.get(number).name(), Outlooks.cacheUsage(loops, number));
+                addCache(buckets.get(number).name(), lanes.cacheUsage(number));
             }
         }
     }
@@ -258,24 +254,20 @@ final class NodeReadings {
                 commits.syncNanosSum() / 1_000);
     }
 
-    private void addCaches(List<Loop> loops) {
+    private void addCaches(NodeLanes lanes) {
         add(
                 "reads_shared_total",
                 "Reads answered together with a concurrent read of the same key.",
-                sum(loops, Loop::sharedReads));
-        add("storage_object_cache_bytes", "Memory taken by the object caches.", sum(loops, Loop::cacheBytes));
-        add("storage_object_cache_hits_total", "Look-ups that an object cache answered.", sum(loops, Loop::cacheHits));
+                lanes.sum(Loop::sharedReads));
+        add("storage_object_cache_bytes", "Memory taken by the object caches.", lanes.sum(Loop::cacheBytes));
+        add("storage_object_cache_hits_total", "Look-ups that an object cache answered.", lanes.sum(Loop::cacheHits));
         add(
                 "storage_object_cache_misses_total",
                 "Look-ups that missed the object cache.",
-                sum(loops, Loop::cacheMisses));
+                lanes.sum(Loop::cacheMisses));
     }
 
     private void add(String name, String help, long value) {
         readings.add(Reading.of(name, help, value));
-    }
-
-    private static long sum(List<Loop> loops, ToLongFunction<Loop> figure) {
-        return loops.stream().mapToLong(figure).sum();
     }
 }

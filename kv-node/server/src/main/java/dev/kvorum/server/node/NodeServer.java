@@ -68,7 +68,7 @@ public final class NodeServer {
     private final List<HttpDoor> httpDoors = new ArrayList<>();
     private final List<RespDoor> respDoors = new ArrayList<>();
     private final RespDoors listening = new RespDoors();
-    private Future<Boolean> rereading = Future.succeededFuture();
+    private Future<Void> rereading = Future.succeededFuture();
     private @Nullable Future<Void> stopping;
     private @Nullable Future<Void> dismissing;
 
@@ -168,10 +168,9 @@ public final class NodeServer {
         var mark = new ClosedMark(config.node().dataDir());
         vertx.setPeriodic(REREAD_MS, due -> {
             if (rereading.isComplete()) {
-                rereading = Workers.call(vertx, () -> {
+                rereading = Workers.run(vertx, () -> {
                     config.doors().keyring().reread();
                     mark.follow(config.doors().policy());
-                    return true;
                 });
             }
         });
@@ -248,7 +247,7 @@ public final class NodeServer {
         return dismissClients()
                 .eventually(() -> handedOver)
                 .eventually(process::drain)
-                .eventually(() -> new Stopping(vertx, config, process.loops()).repliesCopied(untilMs))
+                .eventually(() -> process.repliesCopied(untilMs))
                 .eventually(process::stop)
                 .eventually(() -> adminDoor.close(CLOSE_MS))
                 .eventually(() -> vertx.close().andThen(closed -> metrics.close()));

@@ -50,6 +50,14 @@ public record Contexts(List<Context> data, Context control, Sockets sockets) {
         return done.future();
     }
 
+    /** Like {@link #on}, for a task that is done when it returns. */
+    public static Future<Void> run(Context context, Runnable task) {
+        return on(context, () -> {
+            task.run();
+            return Future.succeededFuture();
+        });
+    }
+
     /** Runs the task when the loop has served its sockets and timers, for which a plain task does not wait. */
     public static void afterSockets(Context loop, Runnable task) {
         var context = (ContextInternal) loop;

@@ -11,6 +11,11 @@ import java.util.function.Supplier;
 /** Runs blocking tasks, such as disk reads, on the worker pool. */
 public final class Workers {
 
+    /** Blocking work without a result. */
+    public interface Task {
+        void run() throws Exception;
+    }
+
     private Workers() {}
 
     /**
@@ -27,6 +32,15 @@ public final class Workers {
      */
     public static <T> Future<T> call(WorkerExecutor pool, Callable<T> task) {
         return submit(() -> pool.executeBlocking(task, false));
+    }
+
+    /** Like {@link #call(Vertx, Callable)}, for a task without a result. */
+    public static Future<Void> run(Vertx vertx, Task task) {
+        Future<Boolean> done = call(vertx, () -> {
+            task.run();
+            return true;
+        });
+        return done.mapEmpty();
     }
 
     private static <T> Future<T> submit(Supplier<Future<T>> submission) {

@@ -1,23 +1,44 @@
 package dev.kvorum.server.data;
 
 import dev.kvorum.core.eviction.CacheUsage;
+import dev.kvorum.core.lane.Lane;
+import dev.kvorum.core.lane.ReplicationEffect.Event;
+import dev.kvorum.core.lane.ReplicationInput.CheckAsked;
 import dev.kvorum.core.lane.ShardOutlook;
+import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.lane.state.Clocks;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.node.lane.Lanes;
+import dev.kvorum.core.repair.RepairProgress;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.server.door.RepairControl;
 import dev.kvorum.server.door.ShardLeaders;
+import dev.kvorum.server.stream.Streams;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Contexts;
+import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells each shard's home, and how many of its replicas are alive, as seen by the event loop that serves the shard. May
- * be used from any thread, which may see slightly old values.
+ * The lanes on all event loops of a node. Takes a question about a shard, or the news of a stream, to the loop that
+ * serves it, and sums figures over all loops. May be used from any thread, which may see slightly old values.
  */
-public record Outlooks(List<Loop> loops, Lanes lanes) {
+public record NodeLanes(List<Loop> loops, Lanes lanes) implements RepairControl, Streams.Listener {
+
+    /** Empty until the node has joined a cluster. */
+    public Stream<LaneMachine> machines() {
+        return loops.stream().flatMap(loop -> loop.machines().stream());
+    }
+
+    public long sum(ToLongFunction<Loop> figure) {
+        return loops.stream().mapToLong(figure).sum();
+    }
 
     public NodeId home(int shard, Ring ring) {
         ShardOutlook outlook = of(shard);
@@ -50,9 +71,8 @@ public record Outlooks(List<Loop> loops, Lanes lanes) {
     }
 
     /** The sum over all lanes. */
-    public static CacheUsage cacheUsage(List<Loop> loops, int bucket) {
-        return loops.stream()
-                .flatMap(loop -> loop.machines().stream())
+    public CacheUsage cacheUsage(int bucket) {
+        return machines()
                 .flatMap(machine -> machine.cacheUsage().stream())
                 .filter(usage -> usage.bucket() == bucket)
                 .reduce(CacheUsage.none(bucket), CacheUsage::plus);
@@ -81,5 +101,40 @@ public record Outlooks(List<Loop> loops, Lanes lanes) {
 
     private @Nullable ShardOutlook of(int shard) {
         return loops.get(lanes.loopOf(lanes.of(shard))).outlook(lanes.of(shard));
+    }
+
+    @Override
+    public RepairProgress progress() {
+        return machines().map(LaneMachine::repairProgress).reduce(RepairProgress.NONE, RepairProgress::plus);
+    }
+
+    @Override
+    public long repairedKeys() {
+        return sum(loop -> loop.count(Event.KEY_FETCHED));
+    }
+
+    @Override
+    public Future<Void> check() {
+        return Future.join(loops.stream().map(NodeLanes::check).toList()).mapEmpty();
+    }
+
+    private static Future<Void> check(Loop loop) {
+        return Contexts.run(loop.context(), () -> loop.take(new CheckAsked()));
+    }
+
+    @Override
+    public void tell(StreamInput input) {
+        Loop loop = loopOf(input.id());
+        loop.context().runOnContext(here -> loop.take(input));
+    }
+
+    @Override
+    public void onChanged(long id, SlotRange slots) {
+        Loop loop = loopOf(id);
+        loop.context().runOnContext(here -> loop.forget(slots));
+    }
+
+    private Loop loopOf(long id) {
+        return loops.get(lanes.loopOf(Lane.of(id, lanes.count())));
     }
 }
