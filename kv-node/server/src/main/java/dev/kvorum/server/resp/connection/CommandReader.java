@@ -14,6 +14,7 @@ import dev.kvorum.server.resp.wire.InputBuffer;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.RespClient;
 import dev.kvorum.server.resp.wire.RespParser;
+import dev.kvorum.server.thread.TurnBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -26,6 +27,8 @@ import java.util.Locale;
  * With pipelines of 16 commands, that serves about a fifth more SETs per second than the public API.
  */
 final class CommandReader implements Input {
+    private static final int SHORT_BYTES = 256;
+
     final RespConnection connection;
     private final RespLoop loop;
     private final NetSocketInternal socket;
@@ -36,11 +39,13 @@ final class CommandReader implements Input {
     private final RespParser parser;
     private final Arguments arguments;
     private final CommandFiles files;
-    private final TurnWait turnWait;
+    private final TurnBudget turn;
+    private final Runnable onReady;
     private final SocketEvents events;
     private long halfSinceMs;
     private boolean hasProgressed;
     private boolean isRunning;
+    private boolean awaitsTurn;
 
     CommandReader(RespLoop loop, NetSocketInternal socket, Interpreter commands, Visitors visitors) {
         this.loop = loop;
@@ -59,7 +64,8 @@ final class CommandReader implements Input {
                 commands::argumentMostBytes);
         this.arguments = new Arguments(parser);
         this.input = new InputBuffer(loop.shared(), loop.budget().clients());
-        this.turnWait = new TurnWait(loop, parser, input, shell.onReady);
+        this.turn = TurnBudget.of(loop.context());
+        this.onReady = shell.onReady;
         this.connection = new RespConnection(new Responder(shell, timer), input, parser);
         this.admission = connection.admission();
         socket.messageHandler(this::onMessage);
@@ -88,18 +94,18 @@ final class CommandReader implements Input {
 
     @Override
     public boolean isDelayed() {
-        return admission.isWaiting() || turnWait.isOn() || files.isBehind();
+        return admission.isWaiting() || awaitsTurn || files.isBehind();
     }
 
     @Override
     public boolean awaitsLoopTurn() {
-        return turnWait.isOn();
+        return awaitsTurn;
     }
 
     @Override
     public Attempt runNext() {
         // Before it is admitted, a connection that waited with its pipeline would be closed for keeping it.
-        if (!admission.mayParse() || (admission.isAdmitted() && turnWait.begins(machine.isHeld()))) {
+        if (!admission.mayParse() || (admission.isAdmitted() && beginsTurnWait(machine.isHeld()))) {
             return Attempt.DELAYED;
         }
         parser.limitTo(admission.isAdmitted() ? RespParser.Stage.ADMITTED : RespParser.Stage.BEFORE_LOGIN);
@@ -178,6 +184,28 @@ final class CommandReader implements Input {
         connection.session().discard();
         connection.listening().leave();
         files.onClosed();
+    }
+
+    /**
+     * Lets the next command wait if the turn of the event loop is spent. Fresh input does not wait while the node may
+     * lack the memory to keep it, which would close the connection.
+     */
+    private boolean beginsTurnWait(boolean isInputKept) {
+        boolean isShort = !parser.isInCommand() && input.to() - input.from() <= SHORT_BYTES;
+        awaitsTurn = !turn.hasTime()
+                && (isInputKept || (loop.budget().takesConnections() && !(isShort && turn.takeExtraCommand())));
+        if (awaitsTurn && isShort) {
+            turn.soon(input.nextWord(), this, this::endTurnWait);
+        } else if (awaitsTurn) {
+            turn.later(
+                    TurnBudget.Part.CONNECTIONS, parser.isInCommand() ? "" : input.nextWord(), this, this::endTurnWait);
+        }
+        return awaitsTurn;
+    }
+
+    private void endTurnWait() {
+        awaitsTurn = false;
+        onReady.run();
     }
 
     private void abort() {
