@@ -34,19 +34,9 @@ import org.jspecify.annotations.Nullable;
  * default bucket. A write replaces all values of the key that the home knows. If a key has siblings, a read returns
  * the newest.
  */
-final class PlainApi {
+record PlainApi(Requests requests, RequestMeter meter, DoorSettings config) {
 
     private static final Operation READ = new Operation.Read();
-
-    private final Requests requests;
-    private final RequestMeter meter;
-    private final DoorSettings config;
-
-    PlainApi(Requests requests, RequestMeter meter, DoorSettings config) {
-        this.requests = requests;
-        this.meter = meter;
-        this.config = config;
-    }
 
     /** {@code GET /api/v1/getValue?key=K}. */
     void get(HttpServerRequest request, Permit permit, Query query) {

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The subcommands of {@code ACL} that change nothing. A user learns only about itself. */
-final class AclCommands {
+record AclCommands(Supplier<CommandTable> table) {
 
     static final Needs ACL = Needs.of(Need.LOGIN).with(Need.LOGIN, "whoami", "users", "list", "cat", "genpass", "help");
 
@@ -29,12 +29,6 @@ final class AclCommands {
             ACL CAT [category]: the categories of commands, or the commands of one.
             ACL GENPASS [bits]: a random password.
             Users are managed by KVUser resources, or through the admin API.""";
-
-    private final Supplier<CommandTable> table;
-
-    AclCommands(Supplier<CommandTable> table) {
-        this.table = table;
-    }
 
     void acl(RespConnection connection, Arguments arguments) {
         String user = connection.admission().userName();

@@ -13,15 +13,9 @@ import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.value.RequestLevels;
 
 /** Commands that choose the bucket and the levels of a connection. */
-final class BucketCommands {
+record BucketCommands(KeyCommands keys) {
 
     private static final int MAX_NAME_CHARACTERS = 66;
-
-    private final KeyCommands keys;
-
-    BucketCommands(KeyCommands keys) {
-        this.keys = keys;
-    }
 
     /** The name in argument 1. One that no bucket can have is made short and printable, for errors and the log. */
     static BucketName name(Arguments arguments) {

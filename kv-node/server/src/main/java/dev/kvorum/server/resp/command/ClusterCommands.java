@@ -32,23 +32,13 @@ import org.jspecify.annotations.Nullable;
  * home it is. So Redis Cluster clients send each command straight to its key's home. The single endpoint shows one
  * virtual node with all slots instead.
  */
-final class ClusterCommands {
+record ClusterCommands(NodeView node, HostNames hosts, KeyspaceCommands keyspace) {
 
     static final Needs CLUSTER = Needs.of(Need.LOGIN)
             .with(Need.LOGIN, "slots", "shards", "nodes", "info", "myid", "keyslot")
             .with(Need.LIST, "countkeysinslot");
 
     private static final Reply NOTHING = out -> out.array(0);
-
-    private final NodeView node;
-    private final HostNames hosts;
-    private final KeyspaceCommands keyspace;
-
-    ClusterCommands(NodeView node, HostNames hosts, KeyspaceCommands keyspace) {
-        this.node = node;
-        this.hosts = hosts;
-        this.keyspace = keyspace;
-    }
 
     void cluster(RespConnection connection, Arguments arguments) {
         String subcommand = arguments.word(1);

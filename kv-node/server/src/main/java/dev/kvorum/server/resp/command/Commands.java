@@ -62,8 +62,7 @@ public final class Commands implements Interpreter {
         HostNames hosts = new HostNames(node.addresses());
         this.redirects = new Redirects(node, hosts);
         KeyCommands keys = new KeyCommands(node);
-        Calls calls = new Calls(node, keys);
-        ChannelCommands channels = new ChannelCommands(node, calls::bucketOfChannels);
+        ChannelCommands channels = new ChannelCommands(node, keys::bucketOfChannels);
         ConnectionCommands connection = new ConnectionCommands();
         ServerCommands server = new ServerCommands(node, this::table);
         KeyspaceCommands keyspace = new KeyspaceCommands(node, keys);
@@ -74,21 +73,21 @@ public final class Commands implements Interpreter {
         all.addAll(ofKeyspace(keyspace));
         Map<String, Handler> handlers =
                 new HashMap<>(Map.of("ping", connection::ping, "echo", connection::echo, "time", server::time));
-        handlers.put("dbsize", calls.listing("DBSIZE", keyspace::dbsize));
-        handlers.put("scan", calls.listing("SCAN", keyspace::scan));
-        handlers.put("keys", calls.listing("KEYS", keyspace::keys));
-        handlers.put("randomkey", calls.listing("RANDOMKEY", keyspace::randomKey));
+        handlers.put("dbsize", keys.listing("DBSIZE", keyspace::dbsize));
+        handlers.put("scan", keys.listing("SCAN", keyspace::scan));
+        handlers.put("keys", keys.listing("KEYS", keyspace::keys));
+        handlers.put("randomkey", keys.listing("RANDOMKEY", keyspace::randomKey));
         handlers.put("wait", WaitCall.handler(node, keys));
         handlers.put("waitaof", WaitCall.handler(node, keys));
         handlers.put("publish", channels::publish);
         BucketCommands buckets = new BucketCommands(keys);
         handlers.put("select", buckets::select);
-        Handler usage = calls.handler(Objects.requireNonNull(Specs.named("MEMORY")));
+        Handler usage = keys.handler(Objects.requireNonNull(Specs.named("MEMORY")));
         handlers.put("memory", (client, arguments) -> tools.reports.memory(client, arguments, usage));
         all.addAll(channels.commands());
         ScriptCommands scripts = new ScriptCommands(keys, node.scripts(), tools.scripts);
         ScriptCommands.NAMES.forEach(name -> handlers.put(name, scripts::run));
-        Specs.all().forEach(spec -> all.add(derived(spec, handlers, calls)));
+        Specs.all().forEach(spec -> all.add(derived(spec, handlers, keys)));
         all.addAll(ofBuckets(buckets, new VersionCommands(keys)));
         all.addAll(ofTransactions(new Transactions(keys)));
         this.table = new CommandTable(all);
@@ -178,7 +177,7 @@ public final class Commands implements Interpreter {
                         keyspace::flush));
     }
 
-    private static Command derived(Spec spec, Map<String, Handler> handlers, Calls calls) {
+    private static Command derived(Spec spec, Map<String, Handler> handlers, KeyCommands keys) {
         String name = spec.name().toLowerCase(Locale.ROOT);
         boolean isKeyless = spec.places().equals(KeyPlaces.NONE);
         boolean isFree = isKeyless && (spec.group() == Spec.Group.CONNECTION || spec.group() == Spec.Group.SERVER);
@@ -196,7 +195,7 @@ public final class Commands implements Interpreter {
             flags.add("movablekeys");
         }
         String group = spec.group().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        Handler handler = handlers.getOrDefault(name, calls.handler(spec));
+        Handler handler = handlers.getOrDefault(name, keys.handler(spec));
         Needs needs = name.equals("function") ? ScriptCommands.FUNCTION : Needs.of(need);
         return new Command(name, spec.arity(), flags, spec.places(), needs, group, spec.summary(), handler);
     }

@@ -1,10 +1,14 @@
 package dev.kvorum.server.resp.command;
 
 import dev.kvorum.core.redis.Spec;
+import dev.kvorum.core.redis.keys.ListingCommands;
 import dev.kvorum.core.redis.strings.PlainCommand;
 import dev.kvorum.core.redis.strings.Total;
 import dev.kvorum.core.redis.strings.Translation;
+import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.BucketName;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -12,21 +16,18 @@ import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.connection.Shape;
+import dev.kvorum.server.resp.pubsub.BlockedCall;
+import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the bucket of a command, and submits the operations of a {@link PlainCommand}. Unlike in Redis Cluster, its
- * keys may be in different slots.
+ * keys may be in different slots. Other commands of the home's table go to the home as they are.
  */
-final class KeyCommands {
-
-    private final NodeView node;
-
-    KeyCommands(NodeView node) {
-        this.node = node;
-    }
+record KeyCommands(NodeView node) {
 
     CurrentRing founded() {
         CurrentRing founded = node.founded();
@@ -77,5 +78,46 @@ final class KeyCommands {
                 connection.session().submitAll(bucket, total, keys, operations);
             }
         };
+    }
+
+    Command.Handler handler(Spec spec) {
+        return spec.body() instanceof PlainCommand plain
+                ? handler(spec, plain)
+                : (connection, arguments) -> run(connection, spec, arguments.words(connection));
+    }
+
+    /** For a command that lists keys. After {@code MULTI} it is a step of the program, which needs them in one slot. */
+    Command.Handler listing(String name, Command.Handler alone) {
+        Spec spec = Objects.requireNonNull(Specs.named(name)).needing(Feature.EXTENDED_COMMANDS);
+        return (connection, arguments) -> {
+            if (!connection.session().isQueueing()) {
+                alone.run(connection, arguments);
+            } else if (bucket(connection).oneSlot()) {
+                run(connection, spec, arguments.words(connection));
+            } else {
+                connection.refuse(ListingCommands.needsOneSlot(name));
+            }
+        };
+    }
+
+    /** Submits the command, or queues it after {@code MULTI}. */
+    void run(RespConnection connection, Spec spec, Words words) {
+        require(spec.feature(), spec.name());
+        if (BlockedCall.waits(connection, spec, words)) {
+            BlockedCall.run(connection, node, bucket(connection), spec, words);
+        } else {
+            connection.session().call(bucket(connection), spec, words);
+        }
+    }
+
+    CurrentRing.Bucket bucketOfChannels(RespConnection connection) {
+        require(Feature.REDIS, "pub/sub");
+        return bucket(connection);
+    }
+
+    private void require(Feature feature, String command) {
+        if (!founded().has(feature)) {
+            throw new Refusal(founded().awaitsFirstLevel() ? ErrorLines.NEW_CLUSTER : feature.refusalOf(command));
+        }
     }
 }

@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  * Remembers the scripts that pass this node, and forwards their texts in place of their SHA-1. All nodes are asked for
  * an unknown SHA-1. If none has it, or below feature level 16, it goes to the home as it is.
  */
-final class ScriptCommands {
+record ScriptCommands(KeyCommands keys, NodeScripts scripts, ClusterScripts cluster) {
 
     static final Set<String> NAMES =
             Set.of("eval", "evalsha", "eval_ro", "evalsha_ro", "script", "fcall", "fcall_ro", "function");
@@ -41,16 +41,6 @@ final class ScriptCommands {
     /** The home also requires the rights on all keys for a change. */
     static final Needs FUNCTION =
             Needs.of(Need.CLEAR).with(Need.CLEAR, "load", "delete", "flush").with(Need.LIST, "list", "kill");
-
-    private final KeyCommands keys;
-    private final NodeScripts scripts;
-    private final ClusterScripts cluster;
-
-    ScriptCommands(KeyCommands keys, NodeScripts scripts, ClusterScripts cluster) {
-        this.keys = keys;
-        this.scripts = scripts;
-        this.cluster = cluster;
-    }
 
     void run(RespConnection connection, Arguments arguments) {
         CurrentRing.Bucket bucket = keys.bucket(connection);

@@ -13,18 +13,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** {@code COMMAND} and {@code TIME}. */
-final class ServerCommands {
+record ServerCommands(NodeView node, Supplier<CommandTable> table) {
 
     static final Needs COMMAND =
             Needs.of(Need.LOGIN).with(Need.LOGIN, "count", "docs", "getkeys", "getkeysandflags", "info", "list");
-
-    private final NodeView node;
-    private final Supplier<CommandTable> table;
-
-    ServerCommands(NodeView node, Supplier<CommandTable> table) {
-        this.node = node;
-        this.table = table;
-    }
 
     /** Like {@code INFO replication}, it names no replicas: clients would take them for copies of this whole node. */
     void role(RespConnection connection, Arguments arguments) {

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** {@code CONFIG}: the node's settings under the names that Redis clients ask for. */
-final class Settings {
+record Settings(NodeView node, ChannelCommands channels, Statistics statistics) {
 
     static final Needs CONFIG = Needs.of(Need.LOGIN).with(Need.LOGIN, "get", "set", "resetstat");
 
@@ -43,16 +43,6 @@ final class Settings {
 
     private static final List<String> CHANGEABLE =
             List.of(ChannelCommands.EVENTS_SETTING, ChannelCommands.SPARSE_SETTING);
-
-    private final NodeView node;
-    private final ChannelCommands channels;
-    private final Statistics statistics;
-
-    Settings(NodeView node, ChannelCommands channels, Statistics statistics) {
-        this.channels = channels;
-        this.node = node;
-        this.statistics = statistics;
-    }
 
     void config(RespConnection connection, Arguments arguments) {
         String subcommand = arguments.word(1);

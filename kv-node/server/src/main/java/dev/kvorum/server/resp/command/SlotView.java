@@ -18,13 +18,7 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of each slot's home, for the replies to {@code CLUSTER} commands. Adjacent slots of the same node form one
  * range.
  */
-final class SlotView {
-
-    private final List<Master> nodes;
-    private final long epoch;
-    private final @Nullable NodeId self;
-    private final List<Range> ranges;
-    private final Map<NodeId, String> states;
+record SlotView(List<Master> nodes, long epoch, @Nullable NodeId self, List<Range> ranges, Map<NodeId, String> states) {
 
     /** The slots from {@code first} to {@code last}, both included. */
     record Range(int first, int last, Master home) {}
@@ -35,15 +29,6 @@ final class SlotView {
             return new Master(
                     node.id(), node.host(), node.ports().resp(), node.ports().peer());
         }
-    }
-
-    private SlotView(
-            List<Master> nodes, long epoch, @Nullable NodeId self, List<Range> ranges, Map<NodeId, String> states) {
-        this.nodes = nodes;
-        this.epoch = epoch;
-        this.self = self;
-        this.ranges = ranges;
-        this.states = states;
     }
 
     static SlotView of(Ring ring, NodeView node) {
@@ -84,20 +69,8 @@ final class SlotView {
         }
     }
 
-    List<Range> ranges() {
-        return ranges;
-    }
-
     List<Range> rangesOf(Master node) {
         return ranges.stream().filter(range -> range.home().equals(node)).toList();
-    }
-
-    List<Master> nodes() {
-        return nodes;
-    }
-
-    long epoch() {
-        return epoch;
     }
 
     boolean isSelf(Master node) {

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Set;
 
 /** The commands that begin and end a {@link Transaction}. */
-final class Transactions {
+record Transactions(KeyCommands keys) {
 
     /** The commands without keys that may follow MULTI. The others would take effect before EXEC, or without it. */
     private static final Set<String> KEYLESS = Set.of(
@@ -35,12 +35,6 @@ final class Transactions {
             "wait",
             "waitaof",
             "role");
-
-    private final KeyCommands keys;
-
-    Transactions(KeyCommands keys) {
-        this.keys = keys;
-    }
 
     /** Carries out a command after MULTI. As in Redis, a wrong argument fails only its own command, at EXEC. */
     static void queue(Command command, RespConnection connection, Arguments arguments) {

@@ -31,7 +31,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** {@code KV.GET}, {@code KV.PUT} and {@code KV.DEL}: what HTTP offers for one key, with the same rights and tokens. */
-final class VersionCommands {
+record VersionCommands(KeyCommands keys) {
 
     private static final List<String> OF_READ =
             List.of("value", "context", "siblings", "type", "ttl", "types", "etag", "revision", "replicas");
@@ -54,12 +54,6 @@ final class VersionCommands {
         public boolean showsValue() {
             return true;
         }
-    }
-
-    private final KeyCommands keys;
-
-    VersionCommands(KeyCommands keys) {
-        this.keys = keys;
     }
 
     void get(RespConnection connection, Arguments arguments) {
