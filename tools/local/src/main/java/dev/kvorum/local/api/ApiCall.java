@@ -1,6 +1,7 @@
 package dev.kvorum.local.api;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,10 +32,7 @@ public record ApiCall(String agent, String verb, String group, String resource, 
                 request.agent(),
                 verb,
                 target.type().group(),
-                String.join(
-                        "/",
-                        Stream.concat(Stream.of(target.type().plural()), doors.stream())
-                                .toList()),
+                Stream.concat(Stream.of(target.type().plural()), doors.stream()).collect(Collectors.joining("/")),
                 target.namespace(),
                 target.name());
     }

@@ -81,14 +81,15 @@ final class Discovery {
         ArrayNode resources = list.putArray("resources");
         served.forEach(type -> describe(type, resources));
         if (version.equals(REVIEWS)) {
-            addReview(resources, "selfsubjectaccessreviews", "SelfSubjectAccessReview");
-            addReview(resources, "selfsubjectrulesreviews", "SelfSubjectRulesReview");
+            add(resources, false, "selfsubjectaccessreviews", "SelfSubjectAccessReview", List.of("create"));
+            add(resources, false, "selfsubjectrulesreviews", "SelfSubjectRulesReview", List.of("create"));
         }
         return list;
     }
 
     private static void describe(ResourceType type, ArrayNode resources) {
-        ObjectNode resource = add(resources, type, type.plural(), type.kind(), VERBS);
+        boolean namespaced = type.isNamespaced();
+        ObjectNode resource = add(resources, namespaced, type.plural(), type.kind(), VERBS);
         resource.put("singularName", type.names().singular());
         if (!type.names().shortNames().isEmpty()) {
             type.names().shortNames().forEach(resource.putArray("shortNames")::add);
@@ -97,41 +98,30 @@ final class Discovery {
             type.names().categories().forEach(resource.putArray("categories")::add);
         }
         if (type.hasStatus()) {
-            add(resources, type, type.plural() + "/status", type.kind(), SUBRESOURCE_VERBS);
+            add(resources, namespaced, type.plural() + "/status", type.kind(), SUBRESOURCE_VERBS);
         }
         if (type.features().scale() != null) {
-            add(resources, type, type.plural() + "/scale", "Scale", SUBRESOURCE_VERBS)
+            add(resources, namespaced, type.plural() + "/scale", "Scale", SUBRESOURCE_VERBS)
                     .put("group", "autoscaling")
                     .put("version", "v1");
         }
         if (type.qualifiedName().equals("pods")) {
-            add(resources, type, "pods/log", "Pod", List.of("get"));
-            add(resources, type, "pods/eviction", "Eviction", List.of("create"))
+            add(resources, namespaced, "pods/log", "Pod", List.of("get"));
+            add(resources, namespaced, "pods/eviction", "Eviction", List.of("create"))
                     .put("group", "policy")
                     .put("version", "v1");
         }
     }
 
     private static ObjectNode add(
-            ArrayNode resources, ResourceType type, String name, String kind, List<String> verbs) {
+            ArrayNode resources, boolean namespaced, String name, String kind, List<String> verbs) {
         ObjectNode resource = resources
                 .addObject()
                 .put("name", name)
                 .put("singularName", "")
-                .put("namespaced", type.isNamespaced())
+                .put("namespaced", namespaced)
                 .put("kind", kind);
         verbs.forEach(resource.putArray("verbs")::add);
         return resource;
-    }
-
-    private static void addReview(ArrayNode resources, String name, String kind) {
-        resources
-                .addObject()
-                .put("name", name)
-                .put("singularName", "")
-                .put("namespaced", false)
-                .put("kind", kind)
-                .putArray("verbs")
-                .add("create");
     }
 }

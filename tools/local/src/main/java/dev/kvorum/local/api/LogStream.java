@@ -3,12 +3,12 @@ package dev.kvorum.local.api;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,24 +17,17 @@ import java.util.function.BooleanSupplier;
  */
 final class LogStream implements Reply.Writing {
 
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Path file;
     private final long tailLines;
     private final BooleanSupplier goesOn;
 
-    private LogStream(Path file, long tailLines, BooleanSupplier goesOn) {
+    /** Follows the file for as long as {@code goesOn} holds. */
+    LogStream(Path file, long tailLines, BooleanSupplier goesOn) {
         this.file = file;
         this.tailLines = tailLines;
         this.goesOn = goesOn;
-    }
-
-    static LogStream once(Path file, long tailLines) {
-        return new LogStream(file, tailLines, () -> false);
-    }
-
-    static LogStream following(Path file, long tailLines, BooleanSupplier goesOn) {
-        return new LogStream(file, tailLines, goesOn);
     }
 
     @Override
@@ -46,12 +39,10 @@ final class LogStream implements Reply.Writing {
             do {
                 // Stop following once the path names another file: the container has restarted and logs there.
                 last = !goesOn.getAsBoolean() || !identity().equals(opened);
-                copy(channel, out);
+                Channels.newInputStream(channel).transferTo(out);
+                out.flush();
                 if (!last) {
-                    LockSupport.parkNanos(PAUSE_NANOS);
-                    if (Thread.interrupted()) {
-                        throw new InterruptedException();
-                    }
+                    Thread.sleep(PAUSE);
                 }
             } while (!last);
         }
@@ -60,15 +51,6 @@ final class LogStream implements Reply.Writing {
     private Object identity() throws IOException {
         return String.valueOf(
                 Files.readAttributes(file, BasicFileAttributes.class).fileKey());
-    }
-
-    private static void copy(FileChannel channel, OutputStream out) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
-        while (channel.read(buffer) > 0) {
-            out.write(buffer.array(), 0, buffer.position());
-            buffer.clear();
-        }
-        out.flush();
     }
 
     /**

@@ -51,9 +51,7 @@ final class PodDoors {
         Path path = logFile(request, target, pod);
         String lines = request.parameter("tailLines");
         long tail = lines.isEmpty() ? Long.MAX_VALUE : Long.parseLong(lines);
-        LogStream stream = request.has("follow")
-                ? LogStream.following(path, tail, () -> isStill(target, Meta.uid(pod)))
-                : LogStream.once(path, tail);
+        LogStream stream = new LogStream(path, tail, () -> request.has("follow") && isStill(target, Meta.uid(pod)));
         return new Reply.Stream("text/plain", stream);
     }
 

@@ -1,7 +1,6 @@
 package dev.kvorum.local.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.objects.Meta;
@@ -12,43 +11,29 @@ import java.time.Instant;
 import java.util.List;
 
 /** The form in which a client wants objects, from its Accept header: plain or as a table. */
-record View(Form form, Included included) {
-
-    private enum Form {
-        PLAIN,
-        TABLE
-    }
+record View(boolean isTable, Included included) {
 
     static View of(Request request) {
-        String accept = request.header("Accept");
-        Form form = accept.contains("as=Table") ? Form.TABLE : Form.PLAIN;
         Included included = switch (request.parameter("includeObject")) {
             case "None" -> Included.NONE;
             case "Object" -> Included.OBJECT;
             default -> Included.METADATA;
         };
-        return new View(form, included);
+        return new View(request.header("Accept").contains("as=Table"), included);
     }
 
     JsonNode item(ResourceType type, ObjectNode object, Instant now) {
-        return switch (form) {
-            case PLAIN -> object;
-            case TABLE -> Tables.render(type, List.of(object), Meta.resourceVersion(object), included, now);
-        };
+        return isTable ? Tables.render(type, List.of(object), Meta.resourceVersion(object), included, now) : object;
     }
 
     JsonNode list(ResourceType type, List<ObjectNode> objects, long revision, Instant now) {
-        return switch (form) {
-            case PLAIN -> listOf(type.kind() + "List", type.groupVersion().toString(), objects, revision);
-            case TABLE -> Tables.render(type, objects, Long.toString(revision), included, now);
-        };
-    }
-
-    private static ObjectNode listOf(String kind, String apiVersion, List<ObjectNode> objects, long revision) {
-        ObjectNode list = Json.object().put("kind", kind).put("apiVersion", apiVersion);
+        if (isTable) {
+            return Tables.render(type, objects, Long.toString(revision), included, now);
+        }
+        ObjectNode list = Json.object().put("kind", type.kind() + "List");
+        list.put("apiVersion", type.groupVersion().toString());
         list.putObject("metadata").put("resourceVersion", Long.toString(revision));
-        ArrayNode items = list.putArray("items");
-        objects.forEach(items::add);
+        list.putArray("items").addAll(objects);
         return list;
     }
 }

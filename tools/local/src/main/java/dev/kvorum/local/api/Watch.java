@@ -58,7 +58,7 @@ final class Watch implements Reply.Writing {
                     write(change, out);
                 }
                 if (changes.isEmpty() && request.has("allowWatchBookmarks")) {
-                    write(event("BOOKMARK", bookmark(revision)), out);
+                    write("BOOKMARK", bookmark(revision), out);
                 }
                 revision = changes.isEmpty() ? revision : changes.getLast().revision();
                 out.flush();
@@ -89,7 +89,7 @@ final class Watch implements Reply.Writing {
         });
         for (ObjectNode object : present) {
             if (selected.test(object)) {
-                write(event("ADDED", object), out);
+                write("ADDED", shown(object), out);
             }
         }
         out.flush();
@@ -105,7 +105,7 @@ final class Watch implements Reply.Writing {
         if (change.key().resource().equals(type.qualifiedName())) {
             Optional<String> word = word(change);
             if (word.isPresent()) {
-                write(event(word.get(), change.object()), out);
+                write(word.get(), shown(change.object()), out);
             }
         }
     }
@@ -118,24 +118,14 @@ final class Watch implements Reply.Writing {
         boolean matches = selected.test(change.object());
         ObjectNode previous = change.previous();
         boolean matched = previous != null && selected.test(previous);
-        return switch (change.kind()) {
-            case DELETED -> matched ? Optional.of("DELETED") : Optional.empty();
-            case ADDED, MODIFIED -> {
-                if (matches) {
-                    yield Optional.of(matched ? "MODIFIED" : "ADDED");
-                }
-                yield matched ? Optional.of("DELETED") : Optional.empty();
-            }
-        };
+        if (matches && change.kind() != Change.Kind.DELETED) {
+            return Optional.of(matched ? "MODIFIED" : "ADDED");
+        }
+        return matched ? Optional.of("DELETED") : Optional.empty();
     }
 
-    private ObjectNode event(String word, ObjectNode object) {
-        boolean isBookmark = word.equals("BOOKMARK");
-        ObjectNode event = Json.object().put("type", word);
-        event.set(
-                "object",
-                isBookmark ? object : view.item(type, object, objects.clock().instant()));
-        return event;
+    private JsonNode shown(ObjectNode object) {
+        return view.item(type, object, objects.clock().instant());
     }
 
     private ObjectNode bookmark(long revision) {
@@ -147,13 +137,11 @@ final class Watch implements Reply.Writing {
     }
 
     private static void writeExpired(String message, OutputStream out) throws IOException {
-        ObjectNode event = Json.object().put("type", "ERROR");
-        event.set("object", ApiProblem.expired(message).toStatus());
-        write(event, out);
+        write("ERROR", ApiProblem.expired(message).toStatus(), out);
         out.flush();
     }
 
-    private static void write(ObjectNode event, OutputStream out) throws IOException {
-        out.write(Json.line(event));
+    private static void write(String word, JsonNode object, OutputStream out) throws IOException {
+        out.write(Json.line(Json.object().put("type", word).set("object", object)));
     }
 }
