@@ -3,9 +3,7 @@ package dev.kvorum.local.cel;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.cel.common.values.NullValue;
 import dev.kvorum.local.schema.Schema;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -43,7 +41,8 @@ final class CelValues {
     static Object of(Schema schema, JsonNode value) {
         return switch (value.getNodeType()) {
             case OBJECT, POJO -> map(schema, value);
-            case ARRAY -> list(schema, value);
+            case ARRAY ->
+                value.valueStream().map(item -> of(schema.items(), item)).toList();
             case STRING, BINARY -> value.asText();
             case BOOLEAN -> value.asBoolean();
             case NUMBER -> number(schema, value);
@@ -59,12 +58,6 @@ final class CelValues {
             map.put(name, of(schema.fieldOrAnything(e.getKey()), e.getValue()));
         });
         return map;
-    }
-
-    private static List<Object> list(Schema schema, JsonNode array) {
-        List<Object> list = new ArrayList<>();
-        array.forEach(item -> list.add(of(schema.items(), item)));
-        return list;
     }
 
     private static Object number(Schema schema, JsonNode value) {

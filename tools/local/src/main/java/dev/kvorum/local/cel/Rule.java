@@ -25,22 +25,13 @@ final class Rule {
     private final Program program;
     private final @Nullable Program message;
 
-    private Rule(JsonNode source, OldSelf oldSelf, Program program, @Nullable Program message) {
+    Rule(JsonNode source, String path) {
         this.source = source;
         this.text = Json.text(source, "rule").strip();
-        this.oldSelf = oldSelf;
-        this.program = program;
-        this.message = message;
-    }
-
-    static Rule compile(JsonNode source, String path) {
-        OldSelf oldSelf = source.path("optionalOldSelf").asBoolean() ? OldSelf.OPTIONAL : OldSelf.PLAIN;
+        this.oldSelf = source.path("optionalOldSelf").asBoolean() ? OldSelf.OPTIONAL : OldSelf.PLAIN;
+        this.program = Expressions.compile(path, Json.text(source, "rule"), oldSelf);
         String expression = Json.textOrNull(source, "messageExpression");
-        return new Rule(
-                source,
-                oldSelf,
-                Expressions.compile(path, Json.text(source, "rule"), oldSelf),
-                expression == null ? null : Expressions.compile(path, expression, oldSelf));
+        this.message = expression == null ? null : Expressions.compile(path, expression, oldSelf);
     }
 
     /**

@@ -49,7 +49,7 @@ public final class Rules {
 
     private static Rules compile(Schema schema, String path) {
         List<Rule> own = Json.items(schema.node(), "x-kubernetes-validations").stream()
-                .map(source -> Rule.compile(source, path + ".x-kubernetes-validations"))
+                .map(source -> new Rule(source, path + ".x-kubernetes-validations"))
                 .toList();
         Rules rules = new Rules(schema, own);
         for (String name : schema.propertyNames()) {

@@ -8,12 +8,24 @@ import dev.kvorum.local.objects.Meta;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Builds the pods and volume claims that a StatefulSet describes. */
+/** Names and builds the pods and volume claims that a StatefulSet describes. */
 final class PodTemplate {
 
     static final String REVISION_LABEL = "controller-revision-hash";
 
     private PodTemplate() {}
+
+    static String podName(JsonNode set, int ordinal) {
+        return Meta.name(set) + "-" + ordinal;
+    }
+
+    /** The ordinal of the pod; -1 if its name does not belong to the StatefulSet. */
+    static int ordinal(JsonNode set, JsonNode pod) {
+        String prefix = Meta.name(set) + "-";
+        String name = Meta.name(pod);
+        String rest = name.startsWith(prefix) ? name.substring(prefix.length()) : "";
+        return rest.matches("0|[1-9]\\d{0,6}") ? Integer.parseInt(rest) : -1;
+    }
 
     /**
      * The name of the revision of a StatefulSet's pod template. It contains a hash, so equal templates have the same
@@ -27,22 +39,18 @@ final class PodTemplate {
     static ObjectNode pod(ObjectNode set, int ordinal) {
         JsonNode template = set.at("/spec/template");
         ObjectNode pod = Json.object();
-        ObjectNode metadata = pod.putObject("metadata")
-                .put("name", Ordinals.podName(set, ordinal))
-                .put("namespace", Meta.namespace(set));
+        ObjectNode metadata =
+                pod.putObject("metadata").put("name", podName(set, ordinal)).put("namespace", Meta.namespace(set));
         ObjectNode labels = metadata.putObject("labels");
         Json.strings(template, "metadata", "labels").forEach(labels::put);
         labels.put(REVISION_LABEL, revision(set))
-                .put("statefulset.kubernetes.io/pod-name", Ordinals.podName(set, ordinal))
+                .put("statefulset.kubernetes.io/pod-name", podName(set, ordinal))
                 .put("apps.kubernetes.io/pod-index", Integer.toString(ordinal));
-        ObjectNode annotations = Json.object();
-        Json.strings(template, "metadata", "annotations").forEach(annotations::put);
-        if (!annotations.isEmpty()) {
-            metadata.set("annotations", annotations);
-        }
+        Json.strings(template, "metadata", "annotations")
+                .forEach((key, value) -> Json.child(metadata, "annotations").put(key, value));
         metadata.putArray("ownerReferences").add(Meta.controllerReference(set));
         ObjectNode spec = template.path("spec").deepCopy();
-        spec.put("hostname", Ordinals.podName(set, ordinal)).put("subdomain", Json.text(set, "spec", "serviceName"));
+        spec.put("hostname", podName(set, ordinal)).put("subdomain", Json.text(set, "spec", "serviceName"));
         spec.set("volumes", volumes(set, ordinal));
         pod.set("spec", spec);
         return pod;
@@ -86,6 +94,6 @@ final class PodTemplate {
     }
 
     private static String claimName(JsonNode set, JsonNode template, int ordinal) {
-        return Meta.name(template) + "-" + Ordinals.podName(set, ordinal);
+        return Meta.name(template) + "-" + podName(set, ordinal);
     }
 }

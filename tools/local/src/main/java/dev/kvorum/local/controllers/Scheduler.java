@@ -56,8 +56,7 @@ final class Scheduler implements Controller {
             Conditions.set(now, Condition.holds("PodScheduled"), agent.now());
             return now;
         });
-        String place = Meta.namespace(pod) + "/" + Meta.name(pod);
-        agent.reportNormal(pod, "Scheduled", "Successfully assigned " + place + " to " + name);
+        agent.reportNormal(pod, "Scheduled", "Successfully assigned " + Meta.place(pod) + " to " + name);
     }
 
     private void refuse(ObjectNode pod, int cordoned) {
@@ -88,13 +87,8 @@ final class Scheduler implements Controller {
         Map<String, String> labels = Json.strings(node, "metadata", "labels");
         boolean selected = Json.strings(pod, "spec", "nodeSelector").entrySet().stream()
                 .allMatch(e -> e.getValue().equals(labels.get(e.getKey())));
-        List<JsonNode> terms = Json.items(
-                pod,
-                "spec",
-                "affinity",
-                "nodeAffinity",
-                "requiredDuringSchedulingIgnoredDuringExecution",
-                "nodeSelectorTerms");
+        JsonNode affinity = pod.at("/spec/affinity/nodeAffinity/requiredDuringSchedulingIgnoredDuringExecution");
+        List<JsonNode> terms = Json.items(affinity, "nodeSelectorTerms");
         return selected && (terms.isEmpty() || terms.stream().anyMatch(term -> holds(term, labels)));
     }
 

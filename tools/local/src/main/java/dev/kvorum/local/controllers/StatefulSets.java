@@ -47,7 +47,7 @@ final class StatefulSets implements Controller {
         for (ObjectNode pod : agent.list("pods", Meta.namespace(set))) {
             boolean isOrphan = Meta.controller(pod).isEmpty()
                     && !Meta.isDeleting(pod)
-                    && Ordinals.of(set, pod) >= 0
+                    && PodTemplate.ordinal(set, pod) >= 0
                     && LabelMatch.matches(set.at("/spec/selector"), pod);
             if (isOrphan) {
                 agent.edit("pods", pod, now -> {
@@ -63,7 +63,7 @@ final class StatefulSets implements Controller {
         int size = size(set);
         boolean allReadySoFar = true;
         for (int ordinal = 0; ordinal < size && (allReadySoFar || !ordered); ordinal++) {
-            Optional<ObjectNode> pod = agent.find("pods", Meta.namespace(set), Ordinals.podName(set, ordinal));
+            Optional<ObjectNode> pod = agent.find("pods", Meta.namespace(set), PodTemplate.podName(set, ordinal));
             if (pod.isEmpty()) {
                 create(set, ordinal);
             } else if (isOver(pod.get()) && !Meta.isDeleting(pod.get())) {
@@ -72,7 +72,7 @@ final class StatefulSets implements Controller {
             allReadySoFar &= pod.isPresent() && Conditions.isTrue(pod.get(), "Ready");
         }
         List<ObjectNode> surplus = podsOf(set).stream()
-                .filter(pod -> Ordinals.of(set, pod) >= size)
+                .filter(pod -> PodTemplate.ordinal(set, pod) >= size)
                 .toList();
         if (ordered && !surplus.isEmpty()) {
             deleteUnlessDeleting(set, surplus.getLast());
@@ -152,8 +152,8 @@ final class StatefulSets implements Controller {
 
     private List<ObjectNode> podsOf(ObjectNode set) {
         List<ObjectNode> pods = new ArrayList<>(agent.list("pods", Meta.namespace(set)));
-        pods.removeIf(pod -> !Meta.isControlledBy(pod, set) || Ordinals.of(set, pod) < 0);
-        pods.sort(java.util.Comparator.comparingInt(pod -> Ordinals.of(set, pod)));
+        pods.removeIf(pod -> !Meta.isControlledBy(pod, set) || PodTemplate.ordinal(set, pod) < 0);
+        pods.sort(java.util.Comparator.comparingInt(pod -> PodTemplate.ordinal(set, pod)));
         return pods;
     }
 

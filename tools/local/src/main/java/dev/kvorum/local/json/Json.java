@@ -115,10 +115,6 @@ public final class Json {
                 : one.equals(other);
     }
 
-    public static String pretty(JsonNode node) {
-        return node.toPrettyString();
-    }
-
     public static JsonNode at(JsonNode node, String... path) {
         JsonNode here = node;
         for (String name : path) {
@@ -160,12 +156,14 @@ public final class Json {
         return items;
     }
 
+    public static List<String> texts(JsonNode node, String... path) {
+        return at(node, path).valueStream().map(JsonNode::asText).toList();
+    }
+
     /** The object at a path as a sorted map of texts. Used for labels, for example. */
     public static SortedMap<String, String> strings(JsonNode node, String... path) {
         SortedMap<String, String> strings = new TreeMap<>();
-        at(node, path)
-                .properties()
-                .forEach(e -> strings.put(e.getKey(), e.getValue().asText()));
+        at(node, path).forEachEntry((key, value) -> strings.put(key, value.asText()));
         return strings;
     }
 

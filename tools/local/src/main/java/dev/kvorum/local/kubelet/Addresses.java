@@ -10,7 +10,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,15 +61,13 @@ final class Addresses {
     }
 
     private ObjectNode entry(JsonNode cluster) {
-        String key = key(cluster);
+        String key = Meta.place(cluster);
         if (numbers.get(key) instanceof ObjectNode entry) {
             return entry;
         }
         Set<String> alive = new TreeSet<>();
-        agent.list("kvclusters.kvorum.dev").forEach(other -> alive.add(key(other)));
-        List<String> known = new ArrayList<>();
-        numbers.fieldNames().forEachRemaining(known::add);
-        known.stream().filter(name -> !alive.contains(name)).forEach(numbers::remove);
+        agent.list("kvclusters.kvorum.dev").forEach(other -> alive.add(Meta.place(other)));
+        numbers.retain(alive);
         Set<Integer> taken = new TreeSet<>();
         numbers.forEach(other -> taken.add(other.path("number").asInt()));
         ObjectNode entry = numbers.putObject(key).put("number", firstFree(1, taken));
@@ -93,10 +90,6 @@ final class Addresses {
         return zones.path(zone).asInt();
     }
 
-    private static String key(JsonNode cluster) {
-        return Meta.namespace(cluster) + "/" + Meta.name(cluster);
-    }
-
     private static int firstFree(int from, Set<Integer> taken) {
         for (int number = from; number <= HIGHEST; number++) {
             if (!taken.contains(number)) {
@@ -117,7 +110,7 @@ final class Addresses {
     private void save() {
         try {
             Path next = file.resolveSibling(file.getFileName() + ".next");
-            Files.writeString(next, Json.pretty(numbers));
+            Files.writeString(next, numbers.toPrettyString());
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot write " + file, e);

@@ -1,6 +1,8 @@
 package dev.kvorum.local.kubelet;
 
 import dev.kvorum.testkit.Shell;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -9,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds the processes of a local cluster in the operating system's process list. Each is started with the cluster's
+ * Prepares the processes of a local cluster, and finds them in the process list. Each is started with the cluster's
  * state directory on its command line. So they can be found without pid files, even after their parent was killed.
  */
 public final class Children {
@@ -45,6 +47,24 @@ public final class Children {
 
     public Optional<Child> running(String name) {
         return running().stream().filter(child -> child.name().equals(name)).findFirst();
+    }
+
+    /** A process without input, which appends both of its outputs to the log. */
+    public static ProcessBuilder logging(List<String> command, Path log) throws IOException {
+        Files.createDirectories(log.getParent());
+        return new ProcessBuilder(command)
+                .redirectInput(Shell.NOWHERE.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+    }
+
+    /**
+     * Prepares a process that outlives this one, and appends its output to the log. {@code setsid} shields it from
+     * Ctrl-C and from a closing terminal. Where that is missing, as on macOS, {@code nohup} does the latter.
+     */
+    public static ProcessBuilder inBackground(List<String> command, Path log) throws IOException {
+        String shield = Shell.has("setsid") ? "setsid" : "nohup";
+        return logging(Stream.concat(Stream.of(shield), command.stream()).toList(), log);
     }
 
     private Optional<Child> child(ProcessHandle process) {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.json.Json;
 import dev.kvorum.local.objects.Agent;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,12 +42,8 @@ final class ContainerStart {
         Map<String, String> variables = environment.of(pod, container, mounts);
         Path directory = Files.createDirectories(layout.pod(pod));
         rotateLog(pod);
-        File log = layout.log(pod).toFile();
-        ProcessBuilder builder = new ProcessBuilder(command(pod, container, mounts.get("/tmp")))
-                .directory(directory.toFile())
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(log));
+        ProcessBuilder builder = Children.logging(command(pod, container, mounts.get("/tmp")), layout.log(pod))
+                .directory(directory.toFile());
         // Removes the variables of the user's shell, which a container would not see either.
         builder.environment().keySet().retainAll(List.of("PATH", "HOME", "LANG", "LC_ALL"));
         builder.environment().putAll(variables);

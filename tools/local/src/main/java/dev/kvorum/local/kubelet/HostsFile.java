@@ -59,14 +59,7 @@ final class HostsFile {
 
     private static void add(StringBuilder text, String address, String name, JsonNode object) {
         String inNamespace = name + "." + Meta.namespace(object);
-        text.append(address)
-                .append(' ')
-                .append(inNamespace)
-                .append(".svc ")
-                .append(inNamespace)
-                .append(".svc.cluster.local ")
-                .append(inNamespace)
-                .append('\n');
+        text.append("%1$s %2$s.svc %2$s.svc.cluster.local %2$s\n".formatted(address, inNamespace));
     }
 
     private static String machine() {

@@ -112,7 +112,7 @@ public final class Kubelet implements ContainerLogs, AutoCloseable {
     }
 
     private void admit(ObjectNode pod) {
-        String name = Meta.namespace(pod) + "/" + Meta.name(pod);
+        String name = Meta.place(pod);
         boolean isTaken =
                 runners.values().stream().anyMatch(runner -> runner.podName().equals(name));
         if (isTaken) {

@@ -37,12 +37,8 @@ public record Layout(Path home) {
         return home.resolve("addresses.json");
     }
 
-    Path pods() {
-        return home.resolve("pods");
-    }
-
     Path pod(JsonNode pod) {
-        return pods().resolve(Meta.uid(pod));
+        return home.resolve("pods").resolve(Meta.uid(pod));
     }
 
     /**

@@ -64,7 +64,7 @@ final class PodRunner {
     }
 
     String podName() {
-        return Meta.namespace(pod) + "/" + Meta.name(pod);
+        return Meta.place(pod);
     }
 
     boolean isOver() {
@@ -189,7 +189,7 @@ final class PodRunner {
                 known = health;
                 status.running(pod, process.toHandle(), started, known);
             }
-            awaitExit(process);
+            await(process.isAlive() ? TICK : Duration.ZERO);
         }
     }
 
@@ -249,9 +249,5 @@ final class PodRunner {
         } catch (ExecutionException e) {
             throw new IllegalStateException(e);
         }
-    }
-
-    private void awaitExit(Process process) throws InterruptedException {
-        await(process.isAlive() ? TICK : Duration.ZERO);
     }
 }

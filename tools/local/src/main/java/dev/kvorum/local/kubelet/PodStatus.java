@@ -48,9 +48,7 @@ final class PodStatus {
                 container.put("restartCount", container.path("restartCount").asInt() + 1);
             }
             container.put("containerID", id).put("ready", isReady).put("started", health != Health.STARTING);
-            ObjectNode state = Json.object();
-            state.putObject("running").put("startedAt", Meta.time(started));
-            container.set("state", state);
+            container.putObject("state").putObject("running").put("startedAt", Meta.time(started));
             Json.child(now, "status").put("phase", "Running");
             setReady(now, isReady);
         });
@@ -79,9 +77,7 @@ final class PodStatus {
             ObjectNode status = Json.child(now, "status").put("podIP", address).put("hostIP", "127.0.0.1");
             status.putArray("podIPs").addObject().put("ip", address);
             status.putArray("hostIPs").addObject().put("ip", "127.0.0.1");
-            if (!status.has("startTime")) {
-                status.put("startTime", Meta.time(agent.now()));
-            }
+            Json.putDefault(status, "startTime", Meta.time(agent.now()));
             Conditions.set(now, Condition.holds("Initialized"), agent.now());
         });
     }

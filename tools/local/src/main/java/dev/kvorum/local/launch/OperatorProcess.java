@@ -1,6 +1,6 @@
 package dev.kvorum.local.launch;
 
-import java.io.File;
+import dev.kvorum.local.kubelet.Children;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -63,14 +63,9 @@ final class OperatorProcess implements AutoCloseable {
         List<String> command = new ArrayList<>(home.children().java(NAME, "127.0.0.1:" + port));
         command.addAll(home.layout().nameFlags());
         command.addAll(arguments);
-        Files.createDirectories(home.operatorLog().getParent());
+        ProcessBuilder builder = Children.logging(command, home.operatorLog())
+                .directory(home.state().toFile());
         Files.writeString(home.operatorPortFile(), Integer.toString(port));
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(home.state().toFile())
-                .redirectInput(new File("/dev/null"))
-                .redirectErrorStream(true)
-                .redirectOutput(
-                        ProcessBuilder.Redirect.appendTo(home.operatorLog().toFile()));
         builder.environment().put("KUBECONFIG", home.kubeconfig().toString());
         builder.environment().put("KVORUM_OPERATOR_HTTP_HOST", "127.0.0.1");
         builder.environment().put("KVORUM_OPERATOR_HTTP_PORT", Integer.toString(port));

@@ -28,12 +28,8 @@ final class Progress {
         inColour = onTerminal && System.getenv("NO_COLOR") == null;
     }
 
-    Duration elapsed() {
-        return Duration.ofNanos(System.nanoTime() - begun);
-    }
-
     String elapsedText() {
-        return "%.1f s".formatted(elapsed().toMillis() / 1000.0);
+        return "%.1f s".formatted(Duration.ofNanos(System.nanoTime() - begun).toMillis() / 1000.0);
     }
 
     /** Prints a line for a finished step. Further calls for the same step print nothing. */

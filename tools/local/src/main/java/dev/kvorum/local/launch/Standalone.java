@@ -2,6 +2,7 @@ package dev.kvorum.local.launch;
 
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.MisuseException;
+import dev.kvorum.local.kubelet.Children;
 import dev.kvorum.local.kubelet.Children.Child;
 import java.io.IOException;
 import java.net.BindException;
@@ -133,7 +134,7 @@ final class Standalone {
             Files.move(log(), log().resolveSibling(NAME + ".previous.log"), StandardCopyOption.REPLACE_EXISTING);
         }
         ProcessBuilder builder =
-                Commands.inBackground(command, log()).directory(home.state().toFile());
+                Children.inBackground(command, log()).directory(home.state().toFile());
         Map<String, String> settings = builder.environment();
         // The node refuses variables that it does not know, such as KVORUM_USER.
         settings.keySet()

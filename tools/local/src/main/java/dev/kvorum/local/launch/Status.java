@@ -35,7 +35,7 @@ final class Status {
         boolean ready = !lines.isEmpty() && lines.stream().allMatch(Line::ready);
         switch (output) {
             case TABLE -> printTable(lines);
-            case JSON -> System.out.println(Json.pretty(json(lines, ready)));
+            case JSON -> System.out.println(json(lines, ready).toPrettyString());
         }
         if (ready && output == Terminal.Format.TABLE && !lines.getFirst().name().equals(Standalone.NAME)) {
             // Not on the standard output, where scripts expect only the table.
@@ -102,11 +102,7 @@ final class Status {
         ArrayNode processes = json.putArray("processes");
         for (Line line : lines) {
             ObjectNode process = processes.addObject().put("name", line.name());
-            if (line.pid() != 0) {
-                process.put("pid", line.pid());
-            } else {
-                process.putNull("pid");
-            }
+            process.put("pid", line.pid() == 0 ? null : Long.valueOf(line.pid()));
             process.put("address", line.address()).put("ready", line.ready()).put("restarts", line.restarts());
         }
         return json;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.cli.kube.Resources;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.local.kubelet.Children;
 import dev.kvorum.local.kubelet.Children.Child;
 import dev.kvorum.local.objects.Conditions;
 import dev.kvorum.local.objects.Meta;
@@ -65,7 +66,7 @@ final class Up {
                 System.getProperty("java.class.path"),
                 "dev.kvorum.local.Main",
                 "serve"));
-        return Commands.inBackground(command, home.standInLog())
+        return Children.inBackground(command, home.standInLog())
                 .directory(home.checkout().toFile())
                 .start();
     }

@@ -100,11 +100,7 @@ public final class ApiProblem extends RuntimeException {
                         ? "conflict with " + whom + ": " + fields.getFirst()
                         : "conflicts with " + whom + ":\n- " + String.join("\n- ", fields)));
         String count = conflicts.size() == 1 ? "1 conflict: " : conflicts.size() + " conflicts: ";
-        ApiProblem problem = new ApiProblem(
-                409,
-                "Conflict",
-                "Apply failed with " + count + String.join("\n", said),
-                detailsOf(type, type.plural(), name));
+        ApiProblem problem = about(409, "Conflict", type, name, "Apply failed with " + count + String.join("\n", said));
         conflicts.forEach(c -> problem.cause("FieldManagerConflict", "conflict with " + c.withWhom(), c.field()));
         return problem;
     }

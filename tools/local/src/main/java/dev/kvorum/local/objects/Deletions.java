@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Deletes objects: at once, after a pod's grace period, or after the last finalizer is removed. */
 final class Deletions {
@@ -107,12 +108,8 @@ final class Deletions {
         check(type, object, "ResourceVersion", options.resourceVersion(), Meta.resourceVersion(object));
     }
 
-    private static void check(
-            ResourceType type,
-            ObjectNode object,
-            String what,
-            @org.jspecify.annotations.Nullable String wanted,
-            String actual) {
+    /** Refuses a request whose precondition, if it has one, does not hold. */
+    static void check(ResourceType type, ObjectNode object, String what, @Nullable String wanted, String actual) {
         if (wanted != null && !wanted.isEmpty() && !wanted.equals(actual)) {
             throw ApiProblem.conflict(
                     type,

@@ -28,8 +28,7 @@ public final class LabelMatch {
     public static boolean holds(JsonNode expression, Map<String, String> labels) {
         String key = Json.text(expression, "key");
         String value = labels.get(key);
-        List<String> values =
-                Json.items(expression, "values").stream().map(JsonNode::asText).toList();
+        List<String> values = Json.texts(expression, "values");
         return switch (Json.text(expression, "operator")) {
             case "In" -> value != null && values.contains(value);
             case "NotIn" -> value == null || !values.contains(value);

@@ -23,6 +23,11 @@ public final class Meta {
         return Json.text(object, "metadata", "namespace");
     }
 
+    /** The namespace and the name, such as {@code default/demo}. */
+    public static String place(JsonNode object) {
+        return namespace(object) + "/" + name(object);
+    }
+
     public static String uid(JsonNode object) {
         return Json.text(object, "metadata", "uid");
     }
@@ -36,9 +41,7 @@ public final class Meta {
     }
 
     public static List<String> finalizers(JsonNode object) {
-        return Json.items(object, "metadata", "finalizers").stream()
-                .map(JsonNode::asText)
-                .toList();
+        return Json.texts(object, "metadata", "finalizers");
     }
 
     public static ObjectNode metadata(ObjectNode object) {

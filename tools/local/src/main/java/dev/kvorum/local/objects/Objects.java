@@ -59,8 +59,8 @@ public final class Objects {
                 Map.entry("networkpolicies.networking.k8s.io", OtherRules.NETWORK_POLICY),
                 Map.entry("storageclasses.storage.k8s.io", OtherRules.STORAGE_CLASS),
                 Map.entry("persistentvolumeclaims", OtherRules.CLAIM),
-                Map.entry(Definitions.RESOURCE, new DefinitionRules(types)));
-        store.list(Definitions.RESOURCE, "").forEach(types::define);
+                Map.entry(DefinitionRules.RESOURCE, new DefinitionRules(types)));
+        store.list(DefinitionRules.RESOURCE, "").forEach(types::define);
     }
 
     public ObjectStore store() {
@@ -147,7 +147,7 @@ public final class Objects {
             ObjectNode object = get(type, namespace, name);
             Written written = deletions.delete(type, object, options);
             boolean isGone = written.outcome() == Outcome.REMOVED && options.effect() == Effect.STORED;
-            if (isGone && type.qualifiedName().equals(Definitions.RESOURCE)) {
+            if (isGone && type.qualifiedName().equals(DefinitionRules.RESOURCE)) {
                 types.remove(name);
             }
             return written;
@@ -188,8 +188,8 @@ public final class Objects {
             store.remove(Meta.key(type, next));
             return new Written(next, Outcome.REMOVED, warnings);
         }
-        if (type.qualifiedName().equals(Definitions.RESOURCE)) {
-            Definitions.accept(next, now());
+        if (type.qualifiedName().equals(DefinitionRules.RESOURCE)) {
+            DefinitionRules.accept(next, now());
             types.define(next);
         }
         ObjectNode stored = store.put(Meta.key(type, next), next);
@@ -255,11 +255,8 @@ public final class Objects {
             }
             return;
         }
-        serverFields.forEach(field -> {
-            if (before.path("metadata").has(field)) {
-                metadata.set(field, before.path("metadata").path(field));
-            }
-        });
+        serverFields.forEach(
+                field -> before.path("metadata").optional(field).ifPresent(kept -> metadata.set(field, kept)));
         metadata.put("resourceVersion", Meta.resourceVersion(before));
         if (metadata.has("generation") && !meaning(before).equals(meaning(Json.normalised(after)))) {
             metadata.put("generation", metadata.path("generation").asLong() + 1);
@@ -304,13 +301,7 @@ public final class Objects {
         if (!version.isEmpty() && !version.equals(Meta.resourceVersion(before))) {
             throw ApiProblem.modified(type, name);
         }
-        String uid = Meta.uid(after);
-        if (!uid.isEmpty() && !uid.equals(Meta.uid(before))) {
-            throw ApiProblem.conflict(
-                    type,
-                    name,
-                    "Precondition failed: UID in precondition: " + uid + ", UID in object meta: " + Meta.uid(before));
-        }
+        Deletions.check(type, before, "UID", Meta.uid(after), Meta.uid(before));
     }
 
     private void requireNamespace(ResourceType type, String namespace, String name) {

@@ -22,11 +22,8 @@ final class OtherRules {
             JsonNode texts = secret.remove("stringData");
             if (texts != null) {
                 ObjectNode bytes = Json.child(secret, "data");
-                texts.properties()
-                        .forEach(e -> bytes.put(
-                                e.getKey(),
-                                Base64.getEncoder()
-                                        .encodeToString(e.getValue().asText().getBytes(StandardCharsets.UTF_8))));
+                texts.forEachEntry((key, text) -> bytes.put(
+                        key, Base64.getEncoder().encodeToString(text.asText().getBytes(StandardCharsets.UTF_8))));
             }
         }
     };

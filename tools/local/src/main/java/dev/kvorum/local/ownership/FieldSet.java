@@ -62,9 +62,7 @@ record FieldSet(SortedSet<Path> paths) {
                     text.append('.').append(step, 2, step.length());
                 } else if (step.startsWith("k:")) {
                     List<String> keys = new ArrayList<>();
-                    Json.parseObject(step.substring(2))
-                            .properties()
-                            .forEach(e -> keys.add(e.getKey() + "=" + e.getValue()));
+                    Json.parseObject(step.substring(2)).forEachEntry((key, value) -> keys.add(key + "=" + value));
                     text.append('[').append(String.join(",", keys)).append(']');
                 } else {
                     text.append("[=").append(step, 2, step.length()).append(']');
@@ -88,9 +86,8 @@ record FieldSet(SortedSet<Path> paths) {
         if (Steps.isLeaf(schema, value)) {
             paths.add(path);
         } else if (value.isObject()) {
-            value.properties()
-                    .forEach(e -> collect(
-                            schema.fieldOrAnything(e.getKey()), e.getValue(), path.then("f:" + e.getKey()), paths));
+            value.forEachEntry(
+                    (name, field) -> collect(schema.fieldOrAnything(name), field, path.then("f:" + name), paths));
         } else {
             for (JsonNode item : value) {
                 Path place = path.then(Steps.of(schema, item));

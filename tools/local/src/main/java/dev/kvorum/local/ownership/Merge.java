@@ -15,10 +15,8 @@ final class Merge {
     private Merge() {}
 
     static void into(Schema schema, ObjectNode target, ObjectNode wanted) {
-        wanted.properties().forEach(e -> {
-            String name = e.getKey();
-            target.set(name, merged(schema.fieldOrAnything(name), target.path(name), e.getValue()));
-        });
+        wanted.forEachEntry(
+                (name, value) -> target.set(name, merged(schema.fieldOrAnything(name), target.path(name), value)));
     }
 
     private static JsonNode merged(Schema schema, JsonNode present, JsonNode wanted) {

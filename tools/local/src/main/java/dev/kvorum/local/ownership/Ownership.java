@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -58,7 +59,9 @@ public final class Ownership {
     public Ownership(Schema schema, Schema metadata) {
         ObjectNode form = schema.node().deepCopy();
         Json.child(form, "properties").set("metadata", metadata.node());
-        this.schema = new Schema(form, union(schema.definitions(), metadata.definitions()));
+        Map<String, ObjectNode> definitions = new TreeMap<>(schema.definitions());
+        definitions.putAll(metadata.definitions());
+        this.schema = new Schema(form, definitions);
     }
 
     /**
@@ -164,11 +167,5 @@ public final class Ownership {
         if (!(node instanceof ArrayNode)) {
             node.forEach(Ownership::dropNulls);
         }
-    }
-
-    private static Map<String, ObjectNode> union(Map<String, ObjectNode> one, Map<String, ObjectNode> other) {
-        Map<String, ObjectNode> all = new java.util.TreeMap<>(one);
-        all.putAll(other);
-        return all;
     }
 }

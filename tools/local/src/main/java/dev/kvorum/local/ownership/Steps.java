@@ -2,12 +2,10 @@ package dev.kvorum.local.ownership;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.ownership.FieldSet.Path;
 import dev.kvorum.local.schema.Schema;
 import dev.kvorum.local.schema.Validation;
-import org.jspecify.annotations.Nullable;
 
 /** Follows the path of a field through an object, to find or remove the value there. */
 final class Steps {
@@ -41,8 +39,7 @@ final class Steps {
                 here = here.path(step.substring(2));
                 shape = shape.fieldOrAnything(step.substring(2));
             } else {
-                int place = indexOf(shape, here, step);
-                here = place < 0 ? MissingNode.getInstance() : here.path(place);
+                here = here.path(indexOf(shape, here, step));
                 shape = shape.items();
             }
         }
@@ -72,7 +69,7 @@ final class Steps {
             if (child != null && !isLast) {
                 removeAt(schema.fieldOrAnything(name), child, path, depth + 1);
             }
-            if (child != null && (isLast || isEmptyContainer(child))) {
+            if (child != null && (isLast || (child.isContainerNode() && child.isEmpty()))) {
                 object.remove(name);
             }
         } else if (value instanceof ArrayNode array) {
@@ -83,9 +80,5 @@ final class Steps {
                 removeAt(schema.items(), array.path(place), path, depth + 1);
             }
         }
-    }
-
-    private static boolean isEmptyContainer(@Nullable JsonNode node) {
-        return node != null && node.isContainerNode() && node.isEmpty();
     }
 }

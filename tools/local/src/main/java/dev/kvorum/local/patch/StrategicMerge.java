@@ -48,9 +48,7 @@ public final class StrategicMerge {
             default -> throw new InvalidPatchException("unknown directive $patch: " + Json.text(changes, DIRECTIVE));
         }
         if (changes.has(RETAIN_KEYS)) {
-            target.retain(Json.items(changes, RETAIN_KEYS).stream()
-                    .map(JsonNode::asText)
-                    .toList());
+            target.retain(Json.texts(changes, RETAIN_KEYS));
         }
         for (var e : changes.properties()) {
             field(schema, target, e.getKey(), e.getValue());
@@ -65,7 +63,9 @@ public final class StrategicMerge {
     private static void field(Schema schema, ObjectNode target, String name, JsonNode change)
             throws InvalidPatchException {
         if (name.startsWith(DELETE_VALUES)) {
-            removeValues(target.path(name.substring(DELETE_VALUES.length())), change);
+            if (target.path(name.substring(DELETE_VALUES.length())) instanceof ArrayNode list) {
+                list.removeIf(Json.items(change)::contains);
+            }
             return;
         }
         if (name.startsWith("$")) {
@@ -105,7 +105,7 @@ public final class StrategicMerge {
 
     private static void mergeItem(Schema list, String key, List<JsonNode> merged, ObjectNode change)
             throws InvalidPatchException {
-        int place = indexOf(merged, key, change.path(key));
+        int place = merged.stream().map(each -> each.path(key)).toList().indexOf(change.path(key));
         if (Json.text(change, DIRECTIVE).equals("delete")) {
             if (place >= 0) {
                 merged.remove(place);
@@ -132,15 +132,6 @@ public final class StrategicMerge {
         return merged;
     }
 
-    private static void removeValues(JsonNode list, JsonNode removed) {
-        List<JsonNode> values = Json.items(removed);
-        for (int i = list.size() - 1; i >= 0; i--) {
-            if (list instanceof ArrayNode array && values.contains(list.path(i))) {
-                array.remove(i);
-            }
-        }
-    }
-
     /**
      * Applies the patch directive {@code $setElementOrder} to the list {@code name}. The items that {@code order} names
      * come first, in that order; the others follow as they were.
@@ -162,14 +153,5 @@ public final class StrategicMerge {
 
     private static JsonNode identity(JsonNode item, @Nullable String key) {
         return key == null ? item : item.path(key);
-    }
-
-    private static int indexOf(List<JsonNode> items, String key, JsonNode value) {
-        for (int i = 0; i < items.size(); i++) {
-            if (items.get(i).path(key).equals(value)) {
-                return i;
-            }
-        }
-        return -1;
     }
 }

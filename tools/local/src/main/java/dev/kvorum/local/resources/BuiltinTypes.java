@@ -49,12 +49,11 @@ final class BuiltinTypes {
 
     static List<ResourceType> all(BuiltinSchemas schemas) {
         BuiltinTypes table = new BuiltinTypes(schemas);
-        table.core();
-        table.others();
+        table.fill();
         return List.copyOf(table.types);
     }
 
-    private void core() {
+    private void fill() {
         cluster(CORE, Namespace.class, Names.of("Namespace", "ns"), Features.WITH_STATUS);
         cluster(CORE, Node.class, Names.of("Node", "no"), Features.WITH_STATUS);
         cluster(CORE, PersistentVolume.class, Names.of("PersistentVolume", "pv"), Features.WITH_STATUS);
@@ -67,43 +66,26 @@ final class BuiltinTypes {
         namespaced(CORE, Secret.class, Names.of("Secret"), Features.PLAIN);
         namespaced(CORE, Service.class, Names.of("Service", "svc").in("all"), Features.WITH_STATUS);
         namespaced(CORE, ServiceAccount.class, Names.of("ServiceAccount", "sa"), Features.PLAIN);
-    }
-
-    private void others() {
 
         namespaced(APPS, StatefulSet.class, Names.of("StatefulSet", "sts").in("all"), Features.STATEFUL_SET);
         GroupVersion policy = new GroupVersion("policy", "v1");
         namespaced(policy, PodDisruptionBudget.class, Names.of("PodDisruptionBudget", "pdb"), Features.WITH_STATUS);
         GroupVersion networking = new GroupVersion("networking.k8s.io", "v1");
-        namespaced(
-                networking,
-                NetworkPolicy.class,
-                new Names("networkpolicies", "networkpolicy", "NetworkPolicy", List.of("netpol"), List.of()),
-                Features.PLAIN);
+        namespaced(networking, NetworkPolicy.class, Names.of("NetworkPolicy", "netpol"), Features.PLAIN);
         namespaced(
                 new GroupVersion("discovery.k8s.io", "v1"),
                 EndpointSlice.class,
                 Names.of("EndpointSlice"),
                 Features.PLAIN);
         namespaced(new GroupVersion("coordination.k8s.io", "v1"), Lease.class, Names.of("Lease"), Features.PLAIN);
-        access();
-        storageAndExtensions();
-    }
 
-    private void access() {
         namespaced(RBAC, Role.class, Names.of("Role"), Features.PLAIN);
         namespaced(RBAC, RoleBinding.class, Names.of("RoleBinding"), Features.PLAIN);
         cluster(RBAC, ClusterRole.class, Names.of("ClusterRole"), Features.PLAIN);
         cluster(RBAC, ClusterRoleBinding.class, Names.of("ClusterRoleBinding"), Features.PLAIN);
-    }
 
-    private void storageAndExtensions() {
         GroupVersion storage = new GroupVersion("storage.k8s.io", "v1");
-        cluster(
-                storage,
-                StorageClass.class,
-                new Names("storageclasses", "storageclass", "StorageClass", List.of("sc"), List.of()),
-                Features.PLAIN);
+        cluster(storage, StorageClass.class, Names.of("StorageClass", "sc"), Features.PLAIN);
         GroupVersion extensions = new GroupVersion("apiextensions.k8s.io", "v1");
         Names crd = Names.of("CustomResourceDefinition", "crd", "crds");
         cluster(extensions, CustomResourceDefinition.class, crd, Features.WITH_STATUS);

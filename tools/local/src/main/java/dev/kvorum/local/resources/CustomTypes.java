@@ -58,8 +58,8 @@ final class CustomTypes {
                 Json.text(names, "plural"),
                 singular.isEmpty() ? kind.toLowerCase(java.util.Locale.ROOT) : singular,
                 kind,
-                texts(names.path("shortNames")),
-                texts(names.path("categories")));
+                Json.texts(names, "shortNames"),
+                Json.texts(names, "categories"));
     }
 
     private static Features featuresOf(JsonNode version) {
@@ -89,9 +89,5 @@ final class CustomTypes {
                 Json.text(column, "format"),
                 column.path("priority").asInt(),
                 Json.text(column, "jsonPath"));
-    }
-
-    private static List<String> texts(JsonNode list) {
-        return Json.items(list).stream().map(JsonNode::asText).toList();
     }
 }

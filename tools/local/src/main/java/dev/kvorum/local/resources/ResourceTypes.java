@@ -71,11 +71,7 @@ public final class ResourceTypes {
      * which cannot happen for a built-in type.
      */
     public ResourceType get(String qualifiedName) {
-        ResourceType type = byName.get(qualifiedName);
-        if (type == null) {
-            throw new IllegalArgumentException(qualifiedName + " is not served");
-        }
-        return type;
+        return find(qualifiedName).orElseThrow(() -> new IllegalArgumentException(qualifiedName + " is not served"));
     }
 
     public Optional<ResourceType> find(String qualifiedName) {

@@ -113,9 +113,7 @@ public record Schema(ObjectNode node, Map<String, ObjectNode> definitions) {
     }
 
     public List<String> mapKeys() {
-        return Json.items(node, "x-kubernetes-list-map-keys").stream()
-                .map(JsonNode::asText)
-                .toList();
+        return Json.texts(node, "x-kubernetes-list-map-keys");
     }
 
     /**

@@ -2,9 +2,7 @@ package dev.kvorum.local.store;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.List;
 
 /**
@@ -52,16 +50,11 @@ final class History {
         if (revision < forgotten) {
             throw new ExpiredException(revision, forgotten);
         }
-        List<Change> newestFirst = new ArrayList<>();
-        Iterator<Remembered> back = latest.descendingIterator();
-        while (back.hasNext()) {
-            Change change = back.next().change;
-            if (change.revision() <= revision) {
-                break;
-            }
-            newestFirst.add(change);
-        }
-        return List.copyOf(newestFirst.reversed());
+        return latest.reversed().stream()
+                .map(Remembered::change)
+                .takeWhile(change -> change.revision() > revision)
+                .toList()
+                .reversed();
     }
 
     private static int valuesOf(JsonNode tree) {

@@ -6,7 +6,6 @@ import dev.kvorum.testkit.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.SortedMap;
@@ -52,10 +51,8 @@ final class ObjectFiles {
 
     void delete(ObjectKey key) {
         try {
-            Files.delete(fileOf(key));
-        } catch (NoSuchFileException e) {
-            // Somebody has already deleted the file by hand.
-            return;
+            // Somebody may have deleted the file by hand.
+            Files.deleteIfExists(fileOf(key));
         } catch (IOException e) {
             throw new UncheckedIOException("cannot delete the file of " + key, e);
         }

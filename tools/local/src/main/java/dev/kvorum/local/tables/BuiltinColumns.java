@@ -1,8 +1,8 @@
 package dev.kvorum.local.tables;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.TextNode;
 import dev.kvorum.local.json.Json;
+import dev.kvorum.local.objects.Conditions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -102,12 +102,7 @@ final class BuiltinColumns {
 
     private static List<Column> events() {
         return List.of(
-                new Column(
-                        "Last Seen",
-                        "string",
-                        "",
-                        0,
-                        (event, now) -> TextNode.valueOf(Age.since(lastSeen(event), now))),
+                Column.age("Last Seen", BuiltinColumns::lastSeen),
                 Column.text("Type", event -> Json.text(event, "type")),
                 Column.text("Reason", event -> Json.text(event, "reason")),
                 Column.text("Object", BuiltinColumns::regarding),
@@ -116,12 +111,7 @@ final class BuiltinColumns {
                 Column.text("Source", BuiltinColumns::source).wide(),
                 Column.text("Message", event -> Json.text(event, "message").strip()),
                 Column.text("Count", event -> event.path("count").asText("1")).wide(),
-                new Column(
-                        "Name",
-                        "string",
-                        "name",
-                        1,
-                        (event, now) -> event.path("metadata").path("name")));
+                Column.NAME.wide());
     }
 
     private static String regarding(JsonNode event) {
@@ -148,11 +138,7 @@ final class BuiltinColumns {
     }
 
     private static String containers(JsonNode set, String field) {
-        return each(set.at("/spec/template/spec/containers"), field);
-    }
-
-    private static String each(JsonNode list, String field) {
-        return joined(list, item -> Json.text(item, field));
+        return joined(set.at("/spec/template/spec/containers"), container -> Json.text(container, field));
     }
 
     private static String joined(JsonNode list, Function<JsonNode, String> text) {
@@ -177,9 +163,7 @@ final class BuiltinColumns {
     }
 
     private static String nodeStatus(JsonNode node) {
-        boolean ready = Json.items(node, "status", "conditions").stream()
-                .anyMatch(condition -> Json.text(condition, "type").equals("Ready")
-                        && Json.text(condition, "status").equals("True"));
+        boolean ready = Conditions.isTrue(node, "Ready");
         String cordoned = node.at("/spec/unschedulable").asBoolean() ? ",SchedulingDisabled" : "";
         return (ready ? "Ready" : "NotReady") + cordoned;
     }

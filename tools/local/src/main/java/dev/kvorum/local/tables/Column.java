@@ -31,12 +31,11 @@ record Column(String name, String type, String format, int priority, Cell cell) 
             0,
             (object, now) -> object.path("metadata").path("name"));
 
-    static final Column AGE = new Column(
-            "Age",
-            "string",
-            "",
-            0,
-            (object, now) -> TextNode.valueOf(Age.since(Json.text(object, "metadata", "creationTimestamp"), now)));
+    static final Column AGE = age("Age", object -> Json.text(object, "metadata", "creationTimestamp"));
+
+    static Column age(String name, Function<JsonNode, String> time) {
+        return new Column(name, "string", "", 0, (object, now) -> TextNode.valueOf(Age.since(time.apply(object), now)));
+    }
 
     static Column text(String name, Function<JsonNode, String> value) {
         return new Column(name, "string", "", 0, (object, now) -> TextNode.valueOf(value.apply(object)));
