@@ -173,9 +173,11 @@ public class Actor {
             case Action.Grow grow -> grow(grow, seen.cluster());
             case Action.Restore restore -> api.overwrite(restore.patch());
             case Action.MarkClaim mark -> api.applyFirmly(mark.mark());
-            case Action.Load load -> load(load, seen);
+            case Action.Load load ->
+                fence.during(() -> nodes.resizing().load(door(load.address(), seen), load.order()));
             case Action.Found found -> fence.during(() -> nodes.found(door(found.address(), seen), found.document()));
-            case Action.ChangeSettings change -> changeSettings(change, seen);
+            case Action.ChangeSettings change ->
+                fence.during(() -> nodes.changeSettings(door(change.address(), seen), change.settings()));
             case Action.OpenSession open -> fence.during(() -> open(open, seen));
             case Action.DeclareBucket declare -> fence.during(() -> declare(declare, door(declare.address(), seen)));
             case Action.Join join -> fence.during(() -> join(join, seen));
@@ -186,14 +188,6 @@ public class Actor {
             case Action.RetryPods(StatefulSet patch) -> annotate(patch);
             case Action.Replace replace -> replace(replace, seen, applier);
         }
-    }
-
-    private void load(Action.Load load, Observed seen) {
-        fence.during(() -> nodes.resizing().load(door(load.address(), seen), load.order()));
-    }
-
-    private void changeSettings(Action.ChangeSettings change, Observed seen) {
-        fence.during(() -> nodes.changeSettings(door(change.address(), seen), change.settings()));
     }
 
     private void join(Action.Join join, Observed seen) {
@@ -260,7 +254,8 @@ public class Actor {
     }
 
     private void open(Action.OpenSession open, Observed seen) {
-        long number = nodes.openSession(door(open.address(), seen), ownName());
+        long number = nodes.openSession(
+                door(open.address(), seen), settings.identity().orElse(ClusterRef.OPERATOR));
         sessions.opened(open.clusterId(), number);
         LOG.infof("opened session %d with the metadata leader (authority) of cluster %s", number, open.clusterId());
     }
@@ -279,10 +274,6 @@ public class Actor {
             case Session.None _, Session.Superseded _ ->
                 throw new IllegalStateException("a plan asks the authority under an open session alone");
         };
-    }
-
-    private String ownName() {
-        return settings.identity().orElse(ClusterRef.OPERATOR);
     }
 
     /**

@@ -2,7 +2,7 @@ package dev.kvorum.operator.desired;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Function;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,18 +46,10 @@ public record Topology(List<ZoneSize> zones) {
      * Ordinals of a StatefulSet have no gaps, so a zone with the ordinals 0 and 2 has three nodes.
      */
     public static Topology ofPlaces(Stream<Place> places) {
-        return new Topology(places
-                .collect(Collectors.groupingBy(
-                        Place::zone, Collectors.mapping(Function.identity(), Collectors.toList())))
-                .entrySet()
-                .stream()
-                .map(zone -> new ZoneSize(
-                        zone.getKey(),
-                        1
-                                + zone.getValue().stream()
-                                        .mapToInt(Place::ordinal)
-                                        .max()
-                                        .orElseThrow()))
+        Map<String, Integer> sizes =
+                places.collect(Collectors.toMap(Place::zone, place -> place.ordinal() + 1, Math::max));
+        return new Topology(sizes.entrySet().stream()
+                .map(zone -> new ZoneSize(zone.getKey(), zone.getValue()))
                 .toList());
     }
 

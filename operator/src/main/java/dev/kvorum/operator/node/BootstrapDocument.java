@@ -54,20 +54,6 @@ public record BootstrapDocument(
         buckets = List.copyOf(buckets);
     }
 
-    public BootstrapDocument(
-            String clusterId,
-            int generation,
-            int shards,
-            int factor,
-            Object read,
-            Object write,
-            String durability,
-            List<Node> nodes,
-            List<String> voters,
-            List<Bucket> buckets) {
-        this(clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, null);
-    }
-
     public BootstrapDocument from(Origin backup) {
         return new BootstrapDocument(
                 clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, backup);

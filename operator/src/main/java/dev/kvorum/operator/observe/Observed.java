@@ -72,12 +72,12 @@ public record Observed(
     }
 
     public Optional<HasMetadata> object(HasMetadata like) {
-        return objects.stream()
-                .filter(object -> object.getKind().equals(like.getKind())
-                        && object.getMetadata()
-                                .getName()
-                                .equals(like.getMetadata().getName()))
-                .findFirst();
+        return objects.stream().filter(object -> isSame(object, like)).findFirst();
+    }
+
+    public static boolean isSame(HasMetadata one, HasMetadata other) {
+        return one.getKind().equals(other.getKind())
+                && one.getMetadata().getName().equals(other.getMetadata().getName());
     }
 
     /** The Secret that has the name of one of the KVCluster's own, whoever made it. */
@@ -266,12 +266,8 @@ public record Observed(
     /** The nodes' settings files in the ConfigMap, by key. */
     public SortedMap<String, String> settingsFiles() {
         var files = new TreeMap<String, String>();
-        configMap()
-                .forEach(contents -> contents.forEach((key, text) -> {
-                    if (NodeConfigMap.isFile(key)) {
-                        files.put(key, text);
-                    }
-                }));
+        configMap().forEach(files::putAll);
+        files.keySet().removeIf(key -> !NodeConfigMap.isFile(key));
         return files;
     }
 

@@ -136,13 +136,7 @@ final class AuthoritySteps {
     }
 
     private static Stream<PodSeen> serving(Observed seen) {
-        return seen.pods().stream()
-                .filter(pod -> pod.address() != null
-                        && pod.answer()
-                                .heard()
-                                .map(NodeReport::state)
-                                .filter(State.READY::equals)
-                                .isPresent());
+        return seen.pods().stream().filter(pod -> pod.address() != null && Roster.is(pod, State.READY));
     }
 
     private static String address(PodSeen node) {

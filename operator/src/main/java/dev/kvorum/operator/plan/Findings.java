@@ -79,7 +79,10 @@ final class Findings {
         remarks.sayZonesTogether();
         remarks.findings.addAll(Sizing.findings(followed.seen()));
         remarks.findings.addAll(Reach.findings(followed.seen()));
-        remarks.saySpecWaits();
+        remarks.sayBuckets();
+        remarks.sayTemplate();
+        remarks.sayRolling();
+        remarks.saySettings();
         remarks.findings.addAll(new VolumeGrowth(followed.seen(), desired.running()).findings(now));
         Buckets.unlistedFinding(followed.seen()).ifPresent(remarks.findings::add);
         return Sleep.findings(followed.seen(), remarks.findings).toList();
@@ -351,13 +354,6 @@ final class Findings {
 
     private void sayGrowthWaits() {
         growth.finding().filter(finding -> !findings.contains(finding)).ifPresent(findings::add);
-    }
-
-    private void saySpecWaits() {
-        sayBuckets();
-        sayTemplate();
-        sayRolling();
-        saySettings();
     }
 
     private void sayBuckets() {

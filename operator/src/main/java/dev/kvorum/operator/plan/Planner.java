@@ -291,14 +291,9 @@ public final class Planner {
                         .filter(object -> object instanceof PodDisruptionBudget || object instanceof StatefulSet)
                         .filter(object -> seen.cluster().owns(object)
                                 && object.getMetadata().getDeletionTimestamp() == null
-                                && wanted.stream().noneMatch(other -> isSame(other, object)))
+                                && wanted.stream().noneMatch(other -> Observed.isSame(other, object)))
                         .map(object -> new Action.Remove(object, Reason.REMOVED, "the spec no longer asks for it"))
                         .toList());
-    }
-
-    private static boolean isSame(HasMetadata one, HasMetadata other) {
-        return one.getKind().equals(other.getKind())
-                && one.getMetadata().getName().equals(other.getMetadata().getName());
     }
 
     private static Step found(Observed seen, DesiredState desired) {
@@ -325,7 +320,7 @@ public final class Planner {
                         .flatMap(there -> there.answer().heard())
                         .filter(NodeReport::isEmpty)
                         .isEmpty())
-                .map(pod -> pod + " " + seen.pod(pod).map(PodSeen::trouble).orElseGet(() -> seen.absence(pod)))
+                .map(pod -> trouble(seen, pod))
                 .toList();
         if (!silent.isEmpty() || desired.document().isEmpty()) {
             return Step.waiting(

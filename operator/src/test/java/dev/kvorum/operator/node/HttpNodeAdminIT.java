@@ -78,7 +78,7 @@ class HttpNodeAdminIT {
     void documentIsSentAsNodesReadIt() {
         admin.found(
                 door(),
-                new BootstrapDocument("c", 1, 16, 3, "quorum", 2, "fsync", List.of(), List.of("ab"), List.of()));
+                new BootstrapDocument("c", 1, 16, 3, "quorum", 2, "fsync", List.of(), List.of("ab"), List.of(), null));
 
         assertThat(heard)
                 .isEqualTo("POST /admin/v1/cluster Bearer secret {\"clusterId\":\"c\",\"generation\":1,"

@@ -202,6 +202,7 @@ class AdoptionTest {
                 founding.durability(),
                 founding.nodes(),
                 founding.voters(),
-                founding.buckets());
+                founding.buckets(),
+                null);
     }
 }

@@ -116,7 +116,8 @@ public final class Founding {
                 word(spec.replication().durability()),
                 nodes,
                 voters(nodes),
-                buckets);
+                buckets,
+                null);
     }
 
     static BootstrapDocument.Bucket bucket(Bucket bucket, Object read, Object write) {
