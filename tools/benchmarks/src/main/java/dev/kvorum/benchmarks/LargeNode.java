@@ -69,9 +69,7 @@ final class LargeNode implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        if (limitMib < 512 || seconds < 1) {
-            throw new IllegalArgumentException("--limit starts at 512, and --seconds at 1");
-        }
+        Subject.require(limitMib >= 512 && seconds >= 1, "--limit starts at 512, and --seconds at 1");
         operations.forEach(Operation::parse);
         Path jar = new Subject().shape(Subject.home()).jar();
         Vertx vertx = Load.newEventLoop();

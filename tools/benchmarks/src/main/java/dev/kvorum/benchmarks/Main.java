@@ -195,12 +195,12 @@ public final class Main implements Callable<Integer> {
 
     private void checkOverload(int factor) {
         subject.checkOverload();
-        if (factor < 1 || factor > 100 || batch < 1 || batch > 1_000) {
-            throw new IllegalArgumentException("--overload is 1 to 100, --batch is 1 to 1000");
-        }
-        if (json != null || rate != 0 || values.size() > 1) {
-            throw new IllegalArgumentException("--overload takes one --value, and neither --json nor --rate");
-        }
+        Subject.require(
+                factor >= 1 && factor <= 100 && batch >= 1 && batch <= 1_000,
+                "--overload is 1 to 100, --batch is 1 to 1000");
+        Subject.require(
+                json == null && rate == 0 && values.size() <= 1,
+                "--overload takes one --value, and neither --json nor --rate");
     }
 
     private int measureOverload(Workload workload, int factor) throws IOException {

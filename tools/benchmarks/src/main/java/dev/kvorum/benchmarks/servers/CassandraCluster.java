@@ -39,7 +39,7 @@ public final class CassandraCluster {
      * @param java the {@code java} program that runs the nodes; null for the one on the PATH
      */
     public static Servers start(Path home, @Nullable Path java) {
-        String program = java == null ? Programs.find("java", NEEDS_17) : java.toString();
+        String program = java == null ? OwnProcesses.program("java", NEEDS_17) : java.toString();
         return OwnProcesses.startAll("cassandra", processes -> {
             try {
                 new CassandraCluster(processes, program).startNodes(home);
@@ -72,7 +72,7 @@ public final class CassandraCluster {
         System.err.println("Starting Cassandra (a minute or two; the first time Maven fetches its jars) …");
         Path file = processes.directory("maven").resolve("class-path");
         processes.run(new ProcessBuilder(
-                Programs.find("mvn", "install Maven, which fetches Cassandra"),
+                OwnProcesses.program("mvn", "install Maven, which fetches Cassandra"),
                 "-B",
                 "-q",
                 "--file=" + pom,

@@ -25,7 +25,7 @@ public final class EtcdCluster {
 
     /** Starts the etcd cluster, and returns when every member is healthy. */
     public static Servers start() {
-        String program = Programs.find("etcd", "install it (Debian: etcd-server, conda-forge: etcd)");
+        String program = OwnProcesses.program("etcd", "install it (Debian: etcd-server, conda-forge: etcd)");
         PatientHttp http = new PatientHttp();
         return OwnProcesses.startAll("etcd", processes -> {
             for (int member = 0; member < MEMBERS; member++) {

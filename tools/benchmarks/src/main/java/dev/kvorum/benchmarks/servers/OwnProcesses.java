@@ -2,6 +2,7 @@ package dev.kvorum.benchmarks.servers;
 
 import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.ServerProcess;
+import dev.kvorum.testkit.Shell;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -61,6 +62,17 @@ final class OwnProcesses implements Servers {
             processes.close();
             throw failed;
         }
+    }
+
+    /**
+     * Returns the absolute path of a program on the PATH, or fails.
+     *
+     * @param remedy what the user should do if the program is missing, for the error message
+     */
+    static String program(String name, String remedy) {
+        return Shell.find(name)
+                .orElseThrow(() -> new IllegalStateException(name + " is not on the PATH: " + remedy))
+                .toString();
     }
 
     synchronized Path directory(String child) {

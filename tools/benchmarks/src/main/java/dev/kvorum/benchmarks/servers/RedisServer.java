@@ -26,7 +26,7 @@ public final class RedisServer {
     }
 
     private static Servers start(String name, List<String> persistence) {
-        String program = Programs.find("redis-server", "install it (Debian and conda-forge: redis-server)");
+        String program = OwnProcesses.program("redis-server", "install it (Debian and conda-forge: redis-server)");
         ProcessBuilder builder = new ProcessBuilder(program, "--bind", HOST, "--port", "" + PORT, "--save", "");
         builder.command().addAll(persistence);
         return OwnProcesses.startAll(name, processes -> {

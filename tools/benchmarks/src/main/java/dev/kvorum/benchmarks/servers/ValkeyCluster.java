@@ -15,7 +15,7 @@ public record ValkeyCluster(Servers all) implements Servers {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     public static Servers start() {
-        String program = Programs.find("valkey-server", "install it (conda-forge: valkey-server)");
+        String program = OwnProcesses.program("valkey-server", "install it (conda-forge: valkey-server)");
         return new ValkeyCluster(OwnProcesses.startAll("valkey", processes -> {
             processes.killAtTheEnd();
             for (int node = 0; node <= REPLICAS; node++) {

@@ -50,7 +50,7 @@ class ServersTest {
     @Test
     void aMissingProgramIsNamedWithTheRemedy() {
         assertThatIllegalStateException()
-                .isThrownBy(() -> Programs.find("no-such-program", "install it"))
+                .isThrownBy(() -> OwnProcesses.program("no-such-program", "install it"))
                 .withMessage("no-such-program is not on the PATH: install it");
     }
 
