@@ -3,12 +3,12 @@ package dev.kvorum.cli.manage;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A plan for a recovery by force after most of the authority's voters are lost. Of the nodes that still answer, the one
@@ -58,19 +58,15 @@ record RecoveryPlan(String pod, String clusterId, long generation, String text) 
 
     private static List<String> silent(SortedMap<String, JsonNode> rings) {
         TreeMap<String, String> names = new TreeMap<>();
-        TreeMap<String, String> voters = new TreeMap<>();
+        TreeSet<String> voters = new TreeSet<>();
         rings.values().forEach(ring -> {
             Json.items(ring, "nodes").forEach(node -> names.put(Json.text(node, "id"), Json.text(node, "name")));
-            Json.items(ring, "voters").forEach(voter -> voters.put(voter.asText(), voter.asText()));
+            Json.items(ring, "voters").forEach(voter -> voters.add(voter.asText()));
         });
-        List<String> silent = new ArrayList<>();
-        for (String voter : voters.keySet()) {
-            String name = names.getOrDefault(voter, voter);
-            if (!rings.containsKey(name)) {
-                silent.add(name);
-            }
-        }
-        return silent;
+        return voters.stream()
+                .map(voter -> names.getOrDefault(voter, voter))
+                .filter(name -> !rings.containsKey(name))
+                .toList();
     }
 
     private static long generation(JsonNode ring) {
