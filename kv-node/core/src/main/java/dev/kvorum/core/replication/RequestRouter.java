@@ -208,7 +208,10 @@ final class RequestRouter {
     private void waitForHome(ClientOperation write) {
         Claim claim = here.homes.claim(write.shard);
         NodeId relay = claim == null ? null : claim.relay(here.table().row(write.shard), here.view());
-        if (relay != null && write.origin instanceof Origin.Door) {
+        // Of the node's own requests, those with an id repeat a client's write. Expiry and eviction are the home's job.
+        boolean isOfClient = write.origin instanceof Origin.Door
+                || (write.origin instanceof Origin.Own && write.request.id() != null);
+        if (relay != null && isOfClient) {
             forwards.startOver(write, relay);
         } else if (relay != null && mayRedirect(write)) {
             goToHome(write.origin, write.request, write.shard, write.deadlineMs, relay);

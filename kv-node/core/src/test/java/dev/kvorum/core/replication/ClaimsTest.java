@@ -323,6 +323,23 @@ class ClaimsTest {
     }
 
     @Test
+    void peerIsSentToTheReplicaThatStillReachesTheHomeAfterHalfASecond() {
+        leaveTheHomeToNode1();
+        node.peers = Pace.WARMING_UP;
+        node.yielding = false;
+        node.step(new ReplicationInput.LinkClosed(id(1)));
+        node.run(200);
+        node.hear(id(2), new NotHome(node.claim().id(), id(1)));
+        node.hear(id(3), forwarded(Detour.NONE));
+        assertThat(node.sent(NotHome.class)).isEmpty();
+
+        node.run(500);
+        assertThat(node.sent(NotHome.class))
+                .singleElement()
+                .satisfies(sent -> assertThat(sent.message()).isEqualTo(new NotHome(5, id(2))));
+    }
+
+    @Test
     void writeOfAPeerThatCannotReachTheHomeIsPassedOn() {
         leaveTheHomeToNode1();
         node.hear(id(2), forwarded(Detour.ALLOWED));
