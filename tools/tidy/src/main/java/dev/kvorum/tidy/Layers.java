@@ -264,8 +264,8 @@ final class Layers {
     /** Makes a slice of each file of the leader, and in the node's packages named {@code connection}. */
     private static final class Parts implements SliceAssignment {
 
-        /** A convoy makes attempts, which tell it and its queue how they end. The three count as one part. */
-        private static final String COORDINATOR = "transaction[.](Convoys|Convoy|Attempt)$";
+        /** A convoy makes attempts, which tell it and its queue how they end. The two files count as one part. */
+        private static final String COORDINATOR = "transaction[.](Convoys|Attempt)$";
 
         @Override
         public SliceIdentifier getIdentifierOf(JavaClass type) {

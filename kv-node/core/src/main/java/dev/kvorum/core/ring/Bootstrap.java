@@ -186,10 +186,6 @@ public record Bootstrap(
         return ContentHash.of(out);
     }
 
-    public static <T> List<T> readList(WireReader in, int leastBytesEach, Function<WireReader, T> element) {
-        return in.getList(leastBytesEach, element);
-    }
-
     private static void requireReplicas(int factor, Level read, Level write, List<RingNode> nodes) {
         Checks.requireRange("factor", factor, 1, MAX_REPLICAS);
         String remedy = "there are only " + nodes.size() + " nodes, lower it or add nodes";

@@ -107,7 +107,8 @@ public final class WireReader {
     /** Reads what {@link WireWriter#putList} wrote. The count is checked as in {@link #getCount}. */
     public <T> List<T> getList(int leastBytesEach, Function<WireReader, T> element) {
         int count = getCount(leastBytesEach);
-        List<T> elements = new ArrayList<>(count);
+        // A malformed count must not take several times the memory of its message.
+        List<T> elements = new ArrayList<>(Math.min(count, 1_024));
         for (int i = 0; i < count; i++) {
             elements.add(element.apply(this));
         }

@@ -153,7 +153,7 @@ public final class ControlLoop {
 
     /**
      * Describes each member of the cluster, including for how long it has been in its state, such as alive or suspect.
-     * Durations are counted from {@link #begunMs()} at the earliest
+     * Durations are counted from {@link #begunMs()} at the earliest.
      */
     public List<MemberRow> members() {
         MemberView seen = view;

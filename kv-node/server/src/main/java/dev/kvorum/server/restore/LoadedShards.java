@@ -5,7 +5,6 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.restore.Share;
 import dev.kvorum.core.lane.Note;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.WireReader;
@@ -133,7 +132,7 @@ final class LoadedShards {
         return switch (storage.getMeta(MARK)) {
             case Read.Found(byte[] bytes) -> {
                 var in = new WireReader(bytes);
-                yield new Mark(in.getText(), in.getLong(), Bootstrap.readList(in, 1, WireReader::getVar));
+                yield new Mark(in.getText(), in.getLong(), in.getList(1, WireReader::getVar));
             }
             case Read.Absent() -> Mark.NONE;
             case Read.Damaged _, Read.NeedsIo _, Read.Large _, Read.Closed _ ->

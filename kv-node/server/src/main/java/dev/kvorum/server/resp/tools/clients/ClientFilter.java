@@ -1,7 +1,6 @@
 package dev.kvorum.server.resp.tools.clients;
 
 import dev.kvorum.core.access.User;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.access.ConnectionAuth;
@@ -67,7 +66,7 @@ record ClientFilter(
     static ClientFilter read(WireReader in) {
         return new ClientFilter(
                 in.getText(),
-                Set.copyOf(Bootstrap.readList(in, 1, WireReader::getVar)),
+                Set.copyOf(in.getList(1, WireReader::getVar)),
                 optional(in),
                 optional(in),
                 optional(in),

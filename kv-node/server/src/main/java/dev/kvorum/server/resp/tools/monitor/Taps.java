@@ -3,7 +3,6 @@ package dev.kvorum.server.resp.tools.monitor;
 import dev.kvorum.core.access.Account;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.door.CurrentRing;
@@ -45,7 +44,7 @@ final class Taps {
         }
 
         static Lines read(WireReader in) {
-            return new Lines(in.getVar(), Bootstrap.readList(in, 1, WireReader::getText));
+            return new Lines(in.getVar(), in.getList(1, WireReader::getText));
         }
     }
 

@@ -2,7 +2,6 @@ package dev.kvorum.server.resp.tools.stats;
 
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.access.Users;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.stats.Counters;
 import dev.kvorum.core.stats.Ledger;
@@ -150,7 +149,7 @@ final class ClusterFigures {
         Map<String, Long> stamps = ledger.stamps();
         out.putVar(stamps.size());
         stamps.forEach((name, stamp) -> out.putText(name).putVar(stamp));
-        List<String> wanted = Bootstrap.readList(question, 1, WireReader::getText);
+        List<String> wanted = question.getList(1, WireReader::getText);
         write(wanted.stream().map(ledger::get).filter(Objects::nonNull).toList(), out);
     }
 
@@ -170,7 +169,7 @@ final class ClusterFigures {
     }
 
     private void merge(WireReader in) {
-        List<Ledger.Entry> entries = Bootstrap.readList(in, 1, Ledger.Entry::read);
+        List<Ledger.Entry> entries = in.getList(1, Ledger.Entry::read);
         entries.forEach(ledger::merge);
         if (entries.stream().anyMatch(entry -> entry.name().startsWith(OF_USER))) {
             ledger.forget(this::isObsolete);

@@ -1,6 +1,5 @@
 package dev.kvorum.server.resp.tools.stats;
 
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.access.SlowLog;
@@ -96,7 +95,7 @@ public final class SlowCommands {
                     List<SlowLog.Entry> all = new ArrayList<>(own.newestFirst);
                     for (WireReader answer : answers.values()) {
                         count += answer.getVar();
-                        all.addAll(Bootstrap.readList(answer, 1, in -> read(question.user, in)));
+                        all.addAll(answer.getList(1, in -> read(question.user, in)));
                     }
                     all.sort(Comparator.comparingLong(SlowLog.Entry::atMs).reversed());
                     int kept = (int) Math.min(count, log.limits(question.user).entries());
@@ -126,7 +125,7 @@ public final class SlowCommands {
                 in.getVar(),
                 in.getVar(),
                 in.getVar(),
-                new SlowLog.Sent(user, in.getText(), in.getText(), Bootstrap.readList(in, 1, WireReader::getText)));
+                new SlowLog.Sent(user, in.getText(), in.getText(), in.getList(1, WireReader::getText)));
     }
 
     private static Reply shown(SlowLog.Entry entry) {
