@@ -1,17 +1,10 @@
 package dev.kvorum.core.repair;
 
-import dev.kvorum.core.lane.Lane;
-import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.OfNotes;
-import dev.kvorum.core.lane.ReplicationInput.Scanned;
-import dev.kvorum.core.lane.ReplicationMessage.CopyHashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
-import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
-import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.ring.Feature;
-import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.turn.Background;
 import java.util.ArrayList;
@@ -35,7 +28,6 @@ final class Copies {
     final WriteBacklog staging;
     final StreamFailures failures;
 
-    private final Lane lane;
     private final IntConsumer copied;
     private final TreeMap<Integer, Copy> missing = new TreeMap<>();
     private final List<Copy> running = new ArrayList<>();
@@ -50,12 +42,11 @@ final class Copies {
     /**
      * @param copied is called with a shard's number once that shard has been copied from enough replicas
      */
-    Copies(LaneState here, LocalObjects objects, WriteBacklog staging, Lane lane, IntConsumer copied) {
+    Copies(LaneState here, LocalObjects objects, WriteBacklog staging, IntConsumer copied) {
         this.here = here;
         this.objects = objects;
         this.staging = staging;
         this.failures = new StreamFailures(here);
-        this.lane = lane;
         this.copied = copied;
     }
 
@@ -88,7 +79,7 @@ final class Copies {
 
     /** Among how many copies the rate of a move is divided. With streams, that rate is the limit of the whole node. */
     int sharersOfRate() {
-        return here.table().has(Feature.STREAMS) ? lane.lanes() * running.size() : 1;
+        return here.table().has(Feature.STREAMS) ? here.lane.lanes() * running.size() : 1;
     }
 
     // ---- which copies run
@@ -188,7 +179,7 @@ final class Copies {
     }
 
     /** Hands an answer to the step of this kind that has asked under this id, if there is one. */
-    private <S extends CopyStep> void tell(Class<S> kind, long id, Consumer<S> answer) {
+    <S extends CopyStep> void tell(Class<S> kind, long id, Consumer<S> answer) {
         for (Copy copy : running) {
             CopyStep step = copy.step();
             if (step != null && step.id == id && kind.isInstance(step)) {
@@ -197,38 +188,6 @@ final class Copies {
                 return;
             }
         }
-    }
-
-    void onPulled(StreamInput.Pulled files) {
-        tell(Pulling.class, files.id(), pulling -> pulling.onPulled(files));
-    }
-
-    void onIngested(long id) {
-        staging.onStreamEnded(id);
-        tell(Pulling.class, id, Pulling::onIngested);
-    }
-
-    void onStreamFailed(long id, StreamInput.Cause cause) {
-        staging.onStreamEnded(id);
-        tell(Pulling.class, id, pulling -> pulling.onFailed(cause));
-    }
-
-    void onHashAnswer(NodeId from, CopyHashAnswer answer) {
-        tell(Matching.class, answer.id(), matching -> matching.onAnswer(from, answer));
-    }
-
-    void onHashesRead(HashesRead read) {
-        tell(Matching.class, read.id(), matching -> matching.onOwnHashes(read.hashes()));
-    }
-
-    void onOwnPage(Scanned page) {
-        tell(Paging.class, page.scanId(), paging -> paging.onOwnPage(page));
-    }
-
-    /** Handles objects copied from a replica in the older protocol, used while some node runs an older build. */
-    void onPage(NodeId from, PageAnswer page) {
-        Key through = new Scanned(page.id(), page.objects(), page.end()).cursor();
-        onAnswer(from, new FetchAnswer(page.id(), page.objects(), through, 0));
     }
 
     void onAnswer(NodeId from, FetchAnswer page) {

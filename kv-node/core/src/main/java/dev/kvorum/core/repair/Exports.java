@@ -1,6 +1,5 @@
 package dev.kvorum.core.repair;
 
-import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.StreamInput;
@@ -16,12 +15,10 @@ import java.util.TreeMap;
 final class Exports {
 
     private final LaneState here;
-    private final Lane lane;
     private final TreeMap<Long, StreamInput.Asked> running = new TreeMap<>();
 
-    Exports(LaneState here, Lane lane) {
+    Exports(LaneState here) {
         this.here = here;
-        this.lane = lane;
     }
 
     void onAsked(StreamInput.Asked asked) {
@@ -54,7 +51,7 @@ final class Exports {
         Row row = here.table().row(shard);
         // The target of a move reads no other replica, so this one must not lack unsynced writes.
         boolean mayLackWrites = here.standing() == Standing.MERGING && row.predecessorOf(asked.target()) != null;
-        return lane.owns(shard)
+        return here.lane.owns(shard)
                 && asked.slots().equals(SlotRange.of(here.ring(), shard))
                 && asked.epoch() == row.epoch()
                 && here.isComplete(shard)

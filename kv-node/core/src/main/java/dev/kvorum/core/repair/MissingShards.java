@@ -1,12 +1,14 @@
 package dev.kvorum.core.repair;
 
-import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect;
+import dev.kvorum.core.lane.ReplicationInput.Scanned;
+import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
@@ -31,7 +33,6 @@ import java.util.function.IntPredicate;
 public final class MissingShards {
 
     private final LaneState here;
-    private final Lane lane;
     private final Leading leading;
     final Copies copies;
 
@@ -58,9 +59,8 @@ public final class MissingShards {
     MissingShards(LaneState here, LocalObjects objects, WriteBacklog staging, Leading leading, IntPredicate hasStray) {
         this.hasStray = hasStray;
         this.here = here;
-        this.lane = here.lane;
         this.leading = leading;
-        this.copies = new Copies(here, objects, staging, lane, this::onCopied);
+        this.copies = new Copies(here, objects, staging, this::onCopied);
     }
 
     /**
@@ -99,7 +99,7 @@ public final class MissingShards {
     }
 
     private void expectMerge(int shard) {
-        if (lane.owns(shard) && here.isComplete(shard)) {
+        if (here.lane.owns(shard) && here.isComplete(shard)) {
             copies.add(shard);
         }
     }
@@ -175,8 +175,10 @@ public final class MissingShards {
         merging = false;
     }
 
+    /** Handles objects copied from a replica in the older protocol, used while some node runs an older build. */
     public void onPage(NodeId from, PageAnswer page) {
-        copies.onPage(from, page);
+        Key through = new Scanned(page.id(), page.objects(), page.end()).cursor();
+        copies.onAnswer(from, new FetchAnswer(page.id(), page.objects(), through, 0));
     }
 
     public void onObjectMerged(long id) {

@@ -36,6 +36,7 @@ public final class Repair implements Fetching {
 
     private final WriteBacklog staging;
     private final MissingShards missingShards;
+    private final Copies copies;
     private final Exports exports;
     private final Rehashes rehashes;
     private final AntiEntropy antiEntropy;
@@ -50,7 +51,8 @@ public final class Repair implements Fetching {
 
         staging = new WriteBacklog(here, objects, replica, lane);
         missingShards = new MissingShards(here, objects, staging, leading, hasStray);
-        exports = new Exports(here, lane);
+        copies = missingShards.copies;
+        exports = new Exports(here);
         rehashes = new Rehashes(here, here.throttle);
         antiEntropy = new AntiEntropy(here, objects, lane, rehashes);
         answers = new Answers(here, replica, rehashes);
@@ -67,7 +69,7 @@ public final class Repair implements Fetching {
 
     /** May be called from any thread. The figures of anti-entropy are up to 250 ms old. */
     public RepairProgress progress() {
-        return new RepairProgress(missingShards.copies.progress(), comparing);
+        return new RepairProgress(copies.progress(), comparing);
     }
 
     @Override
@@ -98,18 +100,22 @@ public final class Repair implements Fetching {
     }
 
     public void onNotes(OfNotes answer) {
-        missingShards.copies.onNotes(answer);
+        copies.onNotes(answer);
     }
 
     public void onStream(StreamInput news) {
         switch (news) {
             case StreamInput.Asked asked -> exports.onAsked(asked);
             case StreamInput.Exported(long id) -> exports.onExported(id);
-            case StreamInput.Pulled files -> missingShards.copies.onPulled(files);
-            case StreamInput.Ingested(long id) -> missingShards.copies.onIngested(id);
+            case StreamInput.Pulled files -> copies.tell(Pulling.class, files.id(), step -> step.onPulled(files));
+            case StreamInput.Ingested(long id) -> {
+                staging.onStreamEnded(id);
+                copies.tell(Pulling.class, id, Pulling::onIngested);
+            }
             case StreamInput.Failed(long id, StreamInput.Cause cause) -> {
                 exports.onFailed(id);
-                missingShards.copies.onStreamFailed(id, cause);
+                staging.onStreamEnded(id);
+                copies.tell(Pulling.class, id, step -> step.onFailed(cause));
             }
         }
     }
@@ -130,7 +136,7 @@ public final class Repair implements Fetching {
         }
         staging.goOn();
         cuts.tell(CatchUp::onTick);
-        missingShards.copies.onTick();
+        copies.onTick();
         missingShards.report();
         antiEntropy.onTick();
         rehashes.onTick();
@@ -167,13 +173,13 @@ public final class Repair implements Fetching {
             }
             case CopyHashRequest request -> answers.onCopyHashRequest(from, request);
             case CopyHashAnswer answer -> {
-                missingShards.copies.onHashAnswer(from, answer);
+                copies.tell(Matching.class, answer.id(), step -> step.onAnswer(from, answer));
                 cuts.tell(catchUp -> catchUp.onVouched(answer.id()));
             }
             case FetchRequest request -> answers.onFetchRequest(from, request);
             case FetchAnswer answer -> {
                 antiEntropy.onFetchAnswer(answer);
-                missingShards.copies.onAnswer(from, answer);
+                copies.onAnswer(from, answer);
                 cuts.tell(catchUp -> catchUp.onFetchAnswer(answer));
             }
         }
@@ -182,14 +188,14 @@ public final class Repair implements Fetching {
     public void onHashesRead(HashesRead read) {
         answers.onHashesRead(read);
         antiEntropy.onHashesRead(read);
-        missingShards.copies.onHashesRead(read);
+        copies.tell(Matching.class, read.id(), step -> step.onOwnHashes(read.hashes()));
         cuts.tell(catchUp -> catchUp.onHashesRead(read));
     }
 
     public void onScanned(Scanned page) {
         answers.onScanned(page);
         antiEntropy.onScanned(page);
-        missingShards.copies.onOwnPage(page);
+        copies.tell(Paging.class, page.scanId(), step -> step.onOwnPage(page));
         cuts.tell(catchUp -> catchUp.onScanned(page));
     }
 
