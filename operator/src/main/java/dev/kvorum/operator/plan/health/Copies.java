@@ -4,7 +4,7 @@ import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.node.RingReport;
 import dev.kvorum.operator.observe.Observed;
-import dev.kvorum.operator.plan.spec.Level;
+import dev.kvorum.operator.plan.spec.Levels;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +50,6 @@ public record Copies(Observed seen, RingReport ring) {
     private int write(Bucket bucket) {
         return bucket.sloppy()
                 ? 1
-                : Math.clamp(Level.replicas(bucket.write(), ring.factor()).orElse(1), 1, ring.factor());
+                : Math.clamp(Levels.replicas(bucket.write(), ring.factor()).orElse(1), 1, ring.factor());
     }
 }

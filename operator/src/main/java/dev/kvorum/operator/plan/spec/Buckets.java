@@ -238,8 +238,8 @@ public final class Buckets {
      * either is a word that this version of the operator does not know.
      */
     private static boolean isAtMost(Object asked, Object held, int factor) {
-        OptionalInt most = Level.replicas(held, factor);
-        OptionalInt wanted = Level.replicas(asked, factor);
+        OptionalInt most = Levels.replicas(held, factor);
+        OptionalInt wanted = Levels.replicas(asked, factor);
         return most.isPresent() && wanted.isPresent() && wanted.getAsInt() <= most.getAsInt();
     }
 

@@ -111,8 +111,8 @@ public final class Founding {
                 GENERATION,
                 shards,
                 factor,
-                Level.inDocument(spec.replication().read()),
-                Level.inDocument(spec.replication().write()),
+                spec.replication().read().getValue(),
+                spec.replication().write().getValue(),
                 word(spec.replication().durability()),
                 nodes,
                 voters(nodes),
@@ -150,7 +150,7 @@ public final class Founding {
     }
 
     private static Object level(@Nullable IntOrString own, IntOrString standard) {
-        return Level.inDocument(Objects.requireNonNullElse(own, standard));
+        return Objects.requireNonNullElse(own, standard).getValue();
     }
 
     private static Ports ports(int adminPort) {

@@ -25,9 +25,25 @@ public record Levels(int read, int write) {
         return new Levels(most(buckets, Bucket::read, factor), most(buckets, Bucket::write, factor));
     }
 
+    /**
+     * The number of replicas that a request with this level waits for; empty for a word that only newer nodes know.
+     *
+     * @param level a word such as {@code quorum}, or a number as integer or string
+     * @param factor replicas of each shard
+     */
+    public static OptionalInt replicas(Object level, int factor) {
+        return switch (String.valueOf(level)) {
+            case "one" -> OptionalInt.of(1);
+            case "quorum" -> OptionalInt.of(factor / 2 + 1);
+            case "all" -> OptionalInt.of(factor);
+            case String digits when digits.matches("[0-9]{1,3}") -> OptionalInt.of(Integer.parseInt(digits));
+            case String _ -> OptionalInt.empty();
+        };
+    }
+
     private static int most(List<Bucket> buckets, Function<Bucket, Object> level, int factor) {
         return buckets.stream()
-                .map(bucket -> Level.replicas(level.apply(bucket), factor))
+                .map(bucket -> replicas(level.apply(bucket), factor))
                 .flatMapToInt(OptionalInt::stream)
                 .max()
                 .orElse(factor);
