@@ -18,6 +18,7 @@ import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.MaxReconciliationInterval;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.health.InformerHealthIndicator;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
@@ -26,6 +27,9 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.Mappers;
 import jakarta.inject.Inject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -53,7 +57,7 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
     private final LoadPoller load;
     private final Leadership leadership;
     private final OtherKinds others;
-    private final Caches caches = new Caches();
+    private final SortedMap<String, InformerEventSource<?, KVCluster>> caches = new TreeMap<>();
 
     @Inject
     public KVClusterReconciler(
@@ -71,13 +75,29 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
         if (!leadership.leads()) {
             return done;
         }
-        caches.requireFilled();
+        requireFilledCaches();
         try {
             loop.pass(resource, new CachedView(context)).ifPresent(done::rescheduleAfter);
         } catch (NotLeadingException e) {
             LOG.infof("stopped reconciling %s: %s", ResourceID.fromResource(resource), e.getMessage());
         }
         return done;
+    }
+
+    /**
+     * A cache that was never filled looks as if there were no objects. An operator that trusted it could, for example,
+     * create a new cluster although there are volumes with data.
+     */
+    private void requireFilledCaches() {
+        List<String> missing = caches.entrySet().stream()
+                .filter(cache -> !cache.getValue().informerHealthIndicators().values().stream()
+                        .allMatch(InformerHealthIndicator::hasSynced))
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!missing.isEmpty()) {
+            throw new PassFailedException("the operator could not list " + String.join(", ", missing)
+                    + " yet; check that its ServiceAccount may list and watch them");
+        }
     }
 
     @Override
@@ -102,7 +122,7 @@ public class KVClusterReconciler implements Reconciler<KVCluster> {
         Stream.concat(Observer.WATCHED.stream(), Stream.of(Pod.class, PersistentVolumeClaim.class))
                 .forEach(type -> {
                     InformerEventSource<? extends HasMetadata, KVCluster> source = informer(type, context);
-                    caches.add(HasMetadata.getFullResourceName(type), source);
+                    caches.put(HasMetadata.getFullResourceName(type), source);
                     sources.add(source);
                 });
         return sources;
