@@ -42,7 +42,6 @@ public record StandCluster(Agent user, String namespace, String name) {
     public void annotate(String key, String text) {
         user.edit(CLUSTERS, live().orElseThrow(), now -> {
             now.withObject("/metadata/annotations").put(key, text);
-            return now;
         });
     }
 
@@ -100,11 +99,7 @@ public record StandCluster(Agent user, String namespace, String name) {
 
     /** Simulates a manual edit of each object of this resource type that the operator created for the KVCluster. */
     public void edit(String resource, Consumer<ObjectNode> change) {
-        objects(resource)
-                .forEach(object -> user.edit(resource, object, now -> {
-                    change.accept(now);
-                    return now;
-                }));
+        objects(resource).forEach(object -> user.edit(resource, object, change));
     }
 
     /** Creates a KVBackup or a KVRestore of this cluster, from YAML without {@code spec.cluster}. */

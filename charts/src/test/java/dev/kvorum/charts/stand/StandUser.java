@@ -32,7 +32,6 @@ public record StandUser(StandCluster cluster, String name) {
     public void set(String pointer, String field, String text) {
         cluster.user().edit(USERS, live().orElseThrow(), now -> {
             now.withObject(pointer).put(field, text);
-            return now;
         });
     }
 

@@ -57,13 +57,11 @@ final class Claims implements Controller {
             if (!Meta.finalizers(now).contains(IN_USE)) {
                 Meta.metadata(now).withArray("finalizers").add(IN_USE);
             }
-            return now;
         });
         agent.editStatus(CLAIMS, claim, now -> {
             ObjectNode status = Json.child(now, "status").put("phase", "Bound");
             status.set("accessModes", claim.at("/spec/accessModes"));
             Json.child(status, "capacity").set("storage", requested(claim));
-            return now;
         });
         agent.reportNormal(claim, "ProvisioningSucceeded", "Successfully provisioned volume " + name);
     }
@@ -88,10 +86,8 @@ final class Claims implements Controller {
 
     private void grow(ObjectNode claim) {
         if (!claim.at("/status/capacity/storage").equals(requested(claim))) {
-            agent.editStatus(CLAIMS, claim, now -> {
-                Json.child(now, "status", "capacity").set("storage", requested(claim));
-                return now;
-            });
+            agent.editStatus(
+                    CLAIMS, claim, now -> Json.child(now, "status", "capacity").set("storage", requested(claim)));
         }
     }
 
@@ -112,10 +108,7 @@ final class Claims implements Controller {
         boolean isClaimed = claim.filter(found -> Meta.uid(found).equals(Json.text(reference, "uid")))
                 .isPresent();
         if (isClaimed && !Json.text(volume, "status", "phase").equals("Bound")) {
-            agent.editStatus(VOLUMES, volume, now -> {
-                Json.child(now, "status").put("phase", "Bound");
-                return now;
-            });
+            agent.editStatus(VOLUMES, volume, now -> Json.child(now, "status").put("phase", "Bound"));
         } else if (!isClaimed) {
             Directories.delete(directory.resolve(Meta.name(volume)));
             agent.delete(VOLUMES, volume, DeleteOptions.plain());

@@ -48,7 +48,6 @@ final class DisruptionBudgets implements Controller {
                     ? new Condition("DisruptionAllowed", "True", "SufficientPods", "")
                     : new Condition("DisruptionAllowed", "False", "InsufficientPods", "");
             Conditions.set(now, condition, agent.now());
-            return now;
         });
     }
 

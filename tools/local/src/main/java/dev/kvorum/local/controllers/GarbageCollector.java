@@ -94,7 +94,6 @@ final class GarbageCollector implements Controller {
                     if (!rest.isEmpty()) {
                         Meta.metadata(now).putArray("ownerReferences").addAll(rest);
                     }
-                    return now;
                 });
             }
         }

@@ -29,7 +29,7 @@ final class Nodes implements Controller {
         for (String zone : zones()) {
             if (agent.find("nodes", "", zone).isEmpty()) {
                 ObjectNode node = agent.create("nodes", node(zone));
-                agent.editStatus("nodes", node, this::withStatus);
+                agent.editStatus("nodes", node, this::fillStatus);
             }
         }
     }
@@ -58,7 +58,7 @@ final class Nodes implements Controller {
         return node;
     }
 
-    private ObjectNode withStatus(ObjectNode node) {
+    private void fillStatus(ObjectNode node) {
         ObjectNode status = Json.child(node, "status");
         status.putArray("addresses").addObject().put("type", "InternalIP").put("address", "127.0.0.1");
         for (String amounts : java.util.List.of("capacity", "allocatable")) {
@@ -76,6 +76,5 @@ final class Nodes implements Controller {
                 .put("architecture", System.getProperty("os.arch"));
         Condition ready = new Condition("Ready", "True", "KubeletReady", "the process kubelet is running");
         Conditions.set(node, ready, agent.now());
-        return node;
     }
 }

@@ -48,14 +48,8 @@ final class Scheduler implements Controller {
             return;
         }
         String name = Meta.name(nodes.getFirst());
-        agent.edit("pods", pod, now -> {
-            Json.child(now, "spec").put("nodeName", name);
-            return now;
-        });
-        agent.editStatus("pods", pod, now -> {
-            Conditions.set(now, Condition.holds("PodScheduled"), agent.now());
-            return now;
-        });
+        agent.edit("pods", pod, now -> Json.child(now, "spec").put("nodeName", name));
+        agent.editStatus("pods", pod, now -> Conditions.set(now, Condition.holds("PodScheduled"), agent.now()));
         agent.reportNormal(pod, "Scheduled", "Successfully assigned " + Meta.place(pod) + " to " + name);
     }
 
@@ -71,7 +65,6 @@ final class Scheduler implements Controller {
         if (!before.equals(message)) {
             agent.editStatus("pods", pod, now -> {
                 Conditions.set(now, new Condition("PodScheduled", "False", "Unschedulable", message), agent.now());
-                return now;
             });
             agent.reportWarning(pod, "FailedScheduling", message);
         }

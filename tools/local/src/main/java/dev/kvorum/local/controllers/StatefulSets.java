@@ -52,7 +52,6 @@ final class StatefulSets implements Controller {
             if (isOrphan) {
                 agent.edit("pods", pod, now -> {
                     Meta.metadata(now).withArray("ownerReferences").add(Meta.controllerReference(set));
-                    return now;
                 });
             }
         }
@@ -146,7 +145,6 @@ final class StatefulSets implements Controller {
                     .put("currentRevision", current)
                     .put("updateRevision", update)
                     .put("collisionCount", 0);
-            return now;
         });
     }
 

@@ -88,7 +88,6 @@ final class PodStatus {
                 if (Meta.uid(now).equals(Meta.uid(pod))) {
                     change.accept(now);
                 }
-                return now;
             });
         } catch (ApiProblem problem) {
             if (problem.code() != 404) {

@@ -3,12 +3,12 @@ package dev.kvorum.local.objects;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.local.json.Json;
-import dev.kvorum.local.objects.Objects.Edit;
 import dev.kvorum.local.objects.WriteOptions.Door;
 import dev.kvorum.local.resources.ResourceType;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The in-process Kubernetes client with which one local controller, or the kubelet, reads and writes objects. Resource
@@ -40,7 +40,7 @@ public record Agent(Objects objects, String name) {
      * Updates a Kubernetes object with the given edit. Any change that the edit makes to {@code status} is ignored; use
      * {@link #editStatus} for that.
      */
-    public void edit(String resource, ObjectNode object, Edit edit) {
+    public void edit(String resource, ObjectNode object, Consumer<ObjectNode> edit) {
         updateIfChanged(type(resource), object, WriteOptions.by(name), edit);
     }
 
@@ -49,11 +49,10 @@ public record Agent(Objects objects, String name) {
             Meta.metadata(now)
                     .withArray("finalizers")
                     .removeIf(each -> each.asText().equals(finalizer));
-            return now;
         });
     }
 
-    public void editStatus(String resource, ObjectNode object, Edit edit) {
+    public void editStatus(String resource, ObjectNode object, Consumer<ObjectNode> edit) {
         updateIfChanged(type(resource), object, WriteOptions.by(name).through(Door.STATUS), edit);
     }
 
@@ -61,10 +60,12 @@ public record Agent(Objects objects, String name) {
      * Controllers repeat their edits after every change of any object. Most edits change nothing, and are spared the
      * costly validation and tracking of field owners.
      */
-    private void updateIfChanged(ResourceType type, ObjectNode object, WriteOptions options, Edit edit) {
+    private void updateIfChanged(
+            ResourceType type, ObjectNode object, WriteOptions options, Consumer<ObjectNode> edit) {
         objects.store().exclusively(() -> {
             ObjectNode before = objects.get(type, Meta.namespace(object), Meta.name(object));
-            ObjectNode after = edit.apply(before.deepCopy());
+            ObjectNode after = before.deepCopy();
+            edit.accept(after);
             if (!Json.isSame(before, after)) {
                 objects.update(type, Meta.namespace(object), Meta.name(object), options, now -> after);
             }
@@ -100,7 +101,6 @@ public record Agent(Objects objects, String name) {
         if (earlier.isPresent()) {
             edit("events", earlier.get(), event -> {
                 event.put("count", event.path("count").asInt() + 1).put("lastTimestamp", time);
-                return event;
             });
             return;
         }
