@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Finds files that nothing uses: leftovers of tools, pages to which no other page links, and types and resources that
@@ -105,11 +104,8 @@ final class DeadFileRule {
     }
 
     private static boolean isFoundByAFramework(TreeFile file) {
-        Set<Boolean> annotated = JavaSource.of(file).types().stream()
-                .filter(type -> type.is(Trait.TOP_LEVEL))
-                .map(type -> type.is(Trait.ANNOTATED))
-                .collect(Collectors.toSet());
-        return annotated.contains(true);
+        return JavaSource.of(file).types().stream()
+                .anyMatch(type -> type.is(Trait.TOP_LEVEL) && type.is(Trait.ANNOTATED));
     }
 
     /** For each word, the number of files that contain it. A type whose name is in one file only is not used. */

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject.Kind;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
@@ -101,7 +100,9 @@ record JavaSource(
         if (compiler == null) {
             throw new IllegalStateException("the tidy test needs a JDK, not only a runtime");
         }
-        List<Text> texts = files.stream().map(Text::new).toList();
+        var texts = files.stream()
+                .map(file -> SimpleJavaFileObject.forSource(URI.create("string:///" + file.path()), file.text()))
+                .toList();
         JavacTask task = (JavacTask) compiler.getTask(null, null, ignored -> {}, null, null, texts);
         try {
             var units = task.parse().iterator();
@@ -115,20 +116,5 @@ record JavaSource(
 
     Finding at(int line, String message) {
         return new Finding(file.path(), line, message);
-    }
-
-    private static final class Text extends SimpleJavaFileObject {
-
-        private final String content;
-
-        Text(TreeFile file) {
-            super(URI.create("string:///" + file.path()), Kind.SOURCE);
-            this.content = file.text();
-        }
-
-        @Override
-        public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return content;
-        }
     }
 }

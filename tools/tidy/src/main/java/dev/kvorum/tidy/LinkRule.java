@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Finds broken relative links on Markdown pages. A link must lead to a file of the checkout and, if it has an anchor,
@@ -69,9 +68,7 @@ final class LinkRule {
     private static boolean hasHeading(TreeFile page, String anchor) {
         return HEADING.matcher(FENCED.matcher(page.text()).replaceAll(""))
                 .results()
-                .map(heading -> anchorOf(heading.group(1)))
-                .collect(Collectors.toSet())
-                .contains(anchor);
+                .anyMatch(heading -> anchorOf(heading.group(1)).equals(anchor));
     }
 
     private static String anchorOf(String heading) {

@@ -3,9 +3,7 @@ package dev.kvorum.tidy;
 import dev.kvorum.tidy.TreeFile.Mode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,15 +102,12 @@ record Tree(List<TreeFile> files) {
     private static TreeFile readFile(Path root, Path file) throws IOException {
         String path = root.relativize(file).toString().replace('\\', '/');
         Mode mode = Files.isExecutable(file) ? Mode.EXECUTABLE : Mode.PLAIN;
-        return new TreeFile(path, decode(Files.readAllBytes(file)), mode);
+        return new TreeFile(path, textOf(file), mode);
     }
 
-    private static String decode(byte[] content) {
+    private static String textOf(Path file) throws IOException {
         try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
+            return Files.readString(file);
         } catch (CharacterCodingException notText) {
             return "";
         }
