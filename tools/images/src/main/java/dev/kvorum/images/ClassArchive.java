@@ -17,22 +17,11 @@ import java.util.zip.ZipFile;
  *
  * <p>The JVM uses the archive only if the jars have the same size and modification time as when it was written. Their
  * paths below their common prefix must be the same too.
+ *
+ * @param java the {@code java} executable of the image; the JVM that reads an archive must also have written it
+ * @param work a directory for the temporary list of classes
  */
-final class ClassArchive {
-
-    private final Path java;
-    private final Path work;
-
-    /**
-     * Prepares to write CDS archives.
-     *
-     * @param java the {@code java} executable of the image; the JVM that reads an archive must also have written it
-     * @param work a directory for the temporary list of classes
-     */
-    ClassArchive(Path java, Path work) {
-        this.java = java;
-        this.work = work;
-    }
+record ClassArchive(Path java, Path work) {
 
     /**
      * Writes a CDS archive that holds the given classes. The directory {@code home} must hold the program's jars

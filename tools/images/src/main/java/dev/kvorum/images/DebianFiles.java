@@ -14,26 +14,15 @@ import java.util.Set;
  * Copies the parts of Debian that a Java program needs into an image: C and C++ library, zlib, jemalloc, and the
  * certificates of public authorities. They come from the packages that apt offers on the computer that builds the
  * image. Needs no root.
+ *
+ * @param work directory for the downloaded packages; its content is deleted before the download
  */
-final class DebianFiles {
+record DebianFiles(Machine machine, Path work) {
 
     static final String CA_BUNDLE = "/etc/ssl/certs/ca-certificates.crt";
 
     static final List<String> PACKAGES =
             List.of("ca-certificates", "libc6", "libgcc-s1", "libjemalloc2", "libstdc++6", "zlib1g");
-
-    private final Machine machine;
-    private final Path work;
-
-    /**
-     * Prepares to download Debian packages for this processor architecture.
-     *
-     * @param work directory for the downloaded packages; its content is deleted before the download
-     */
-    DebianFiles(Machine machine, Path work) {
-        this.machine = machine;
-        this.work = work;
-    }
 
     /** The path in an image of jemalloc, the memory allocator that the programs use. */
     static String jemalloc(Machine machine) {

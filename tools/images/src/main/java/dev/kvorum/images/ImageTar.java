@@ -25,25 +25,14 @@ import java.util.concurrent.ExecutionException;
 /**
  * Writes directories as the layers of a container image. All files in the image belong to root; other users can read
  * but not write them.
+ *
+ * @param work directory in which the library jib caches compressed layers
  */
-final class ImageTar {
+record ImageTar(Machine machine, Path work) {
 
     private static final String USER = "10001";
     private static final String GROUP = "0";
     private static final FilePermissions GROUP_WRITES = FilePermissions.fromOctalString("770");
-
-    private final Machine machine;
-    private final Path work;
-
-    /**
-     * Prepares to write images for this processor architecture.
-     *
-     * @param work directory in which the library jib caches compressed layers
-     */
-    ImageTar(Machine machine, Path work) {
-        this.machine = machine;
-        this.work = work;
-    }
 
     /**
      * Writes a program's container image to a tar file. The image has one layer for each directory in {@code layers},
