@@ -82,7 +82,7 @@ class CallsTest {
                 "SET w v",
                 "COPY w:1 r:1",
                 "PUBLISH r:1 m")) {
-            assertThat(error(led.call(line.split(" ", -1)))).as(line).startsWith("NOPERM");
+            assertThat(error(led.ask(line))).as(line).startsWith("NOPERM");
         }
     }
 

@@ -8,10 +8,10 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Grant;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestCodec;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
 import dev.kvorum.core.resp.Answer;
@@ -19,7 +19,6 @@ import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
@@ -84,6 +83,11 @@ public final class MemoryRedis {
         return new Key(bucket, name.getBytes(UTF_8)).inDatabase(database);
     }
 
+    /** Calls the command whose words this line separates by spaces. */
+    public Answer ask(String line) {
+        return call(line.split(" ", -1));
+    }
+
     public Answer call(String... words) {
         return call(Words.of(words));
     }
@@ -123,7 +127,7 @@ public final class MemoryRedis {
     }
 
     public static ClientRequest request(Key key, Operation operation) {
-        return new ClientRequest(key, operation, new Levels(2, 2, Durability.FSYNC, 1), null, 0, 1_000);
+        return SampleRequests.of(key, operation, 2, 2).withTimeoutMs(1_000);
     }
 
     public ClientReply run(ClientRequest request) {

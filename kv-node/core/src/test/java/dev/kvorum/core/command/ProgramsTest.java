@@ -13,16 +13,15 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Operation.Program.OnUnmet;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.request.Result;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
@@ -232,7 +231,7 @@ class ProgramsTest {
     }
 
     private static ClientRequest request(Operation operation) {
-        return new ClientRequest(A, operation, new Levels(2, 2, Durability.FSYNC, 1), null, 0, 100);
+        return SampleRequests.of(A, operation, 2, 2).withTimeoutMs(100);
     }
 
     private static ClientRequest once(String user, Operation operation) {

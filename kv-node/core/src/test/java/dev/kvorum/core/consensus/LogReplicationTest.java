@@ -45,6 +45,9 @@ class LogReplicationTest {
 
     private static final Mark START = Mark.start(configuration(3));
 
+    private OneReplica replica = OneReplica.of(3);
+    private OneReplica leader = OneReplica.leading(3);
+
     private static OneReplica follower(Entry... entries) {
         return OneReplica.of(
                 new Saved(new HardState(entries[entries.length - 1].term(), null), START, List.of(entries)));
@@ -52,7 +55,6 @@ class LogReplicationTest {
 
     @Test
     void anEntryIsAcknowledgedOnlyOnceItIsDurable() {
-        OneReplica replica = OneReplica.of(3);
         replica.storesWait = true;
         Append append = new Append(Position.START, 0, List.of(entry(1, 1)));
         assertThat(sent(replica.hear(1, 1, append), 1, Appended.class)).isEmpty();
@@ -61,7 +63,6 @@ class LogReplicationTest {
 
     @Test
     void whatOneSyncMadeDurableAndCutIsNotAcknowledged() {
-        OneReplica replica = OneReplica.of(3);
         replica.storesWait = true;
         replica.hear(1, 1, new Append(Position.START, 0, List.of(entry(1, 1), entry(2, 1))));
         replica.hear(2, 2, new Append(Position.START, 0, List.of(entry(1, 2))));
@@ -72,7 +73,7 @@ class LogReplicationTest {
 
     @Test
     void aLeaderCountsItselfOnlyOnceItsCopyIsDurable() {
-        OneReplica replica = OneReplica.leading(3);
+        replica = OneReplica.leading(3);
         replica.storesWait = true;
         replica.input(new Propose(1, new byte[1]));
         replica.sync();
@@ -85,14 +86,14 @@ class LogReplicationTest {
 
     @Test
     void whatFollowsAnEntryOfAnotherTermIsReplaced() {
-        OneReplica replica = follower(entry(1, 1), entry(2, 1), entry(3, 1));
+        replica = follower(entry(1, 1), entry(2, 1), entry(3, 1));
         replica.hear(1, 2, new Append(new Position(1, 1), 0, List.of(entry(2, 2))));
         assertThat(replica.machine.last()).isEqualTo(new Position(2, 2));
     }
 
     @Test
     void aLateMessageCutsNothingOff() {
-        OneReplica replica = follower(entry(1, 1), entry(2, 1), entry(3, 1));
+        replica = follower(entry(1, 1), entry(2, 1), entry(3, 1));
         var effects = replica.hear(1, 1, new Append(Position.START, 0, List.of(entry(1, 1))));
         assertThat(replica.machine.last()).isEqualTo(new Position(3, 1));
         assertThat(sent(effects, 1, Appended.class)).containsExactly(new Appended(1));
@@ -100,11 +101,11 @@ class LogReplicationTest {
 
     @Test
     void whereLogsDisagreeAWholeTermIsSkippedAtATime() {
-        OneReplica replica = follower(entry(1, 1), entry(2, 1), entry(3, 4), entry(4, 4), entry(5, 4));
+        replica = follower(entry(1, 1), entry(2, 1), entry(3, 4), entry(4, 4), entry(5, 4));
         var effects = replica.hear(1, 5, new Append(new Position(5, 3), 0, List.of(entry(6, 5))));
         assertThat(sent(effects, 1, Mismatch.class)).containsExactly(new Mismatch(5, new Position(2, 1)));
 
-        OneReplica leader = OneReplica.of(
+        leader = OneReplica.of(
                 new Saved(new HardState(5, null), START, List.of(entry(1, 1), entry(2, 2), entry(3, 2), entry(4, 5))));
         leader.win();
         var again = leader.hear(1, new Mismatch(4, new Position(3, 1)));
@@ -115,7 +116,7 @@ class LogReplicationTest {
 
     @Test
     void anEntryOfAnEarlierTermIsNotCommittedByCounting() {
-        OneReplica replica = OneReplica.of(new Saved(new HardState(2, null), START, List.of(entry(1, 1), entry(2, 2))));
+        replica = OneReplica.of(new Saved(new HardState(2, null), START, List.of(entry(1, 1), entry(2, 2))));
         replica.win();
         assertThat(replica.machine.term()).isEqualTo(3);
         replica.hear(1, new Appended(2));
@@ -126,7 +127,6 @@ class LogReplicationTest {
 
     @Test
     void committedEntriesAreHandedOutInOrderWithTheConfigurationThere() {
-        OneReplica replica = OneReplica.of(3);
         var effects = replica.hear(1, 1, new Append(Position.START, 2, List.of(entry(1, 1), entry(2, 1), entry(3, 1))));
         assertThat(only(effects, Apply.class)).singleElement().satisfies(apply -> {
             assertThat(apply.entries()).containsExactly(entry(1, 1), entry(2, 1));
@@ -136,7 +136,6 @@ class LogReplicationTest {
 
     @Test
     void nothingIsHandedOutBeforeTheOwnCopyIsDurable() {
-        OneReplica replica = OneReplica.of(3);
         replica.storesWait = true;
         var effects = replica.hear(1, 1, new Append(Position.START, 1, List.of(entry(1, 1))));
         assertThat(only(effects, Apply.class)).isEmpty();
@@ -145,7 +144,6 @@ class LogReplicationTest {
 
     @Test
     void aDamagedEntryIsNotTaken() {
-        OneReplica replica = OneReplica.of(3);
         Entry whole = entry(1, 1);
         Entry damaged = new Entry(1, 1, whole.kind(), new byte[] {1}, whole.checksum());
         replica.hear(1, 1, new Append(Position.START, 1, List.of(damaged)));
@@ -159,7 +157,6 @@ class LogReplicationTest {
         assertThat(only(follower.input(new Propose(8, new byte[1])), Refused.class))
                 .containsExactly(new Refused(8, new Refusal.NotLeader(id(2))));
 
-        OneReplica leader = OneReplica.leading(3);
         int most = ConsensusConfig.standard().flow().uncommittedEntries();
         for (int i = 0; i < most; i++) {
             assertThat(only(leader.input(new Propose(i, new byte[1])), Accepted.class))
@@ -173,7 +170,6 @@ class LogReplicationTest {
 
     @Test
     void onlySoManyMessagesAreOnTheirWayToOneReplica() {
-        OneReplica leader = OneReplica.leading(3);
         int inFlight = ConsensusConfig.standard().flow().inFlight();
         List<ConsensusEffect> effects = new ArrayList<>();
         for (int i = 0; i < 2 * inFlight; i++) {
@@ -188,7 +184,6 @@ class LogReplicationTest {
 
     @Test
     void whatGotLostIsSentAgainToWhoIsHeard() {
-        OneReplica leader = OneReplica.leading(3);
         leader.input(new Propose(1, new byte[1]));
         leader.hear(1, new HeartbeatReply(0, 0));
         var effects = leader.pass(ConsensusConfig.standard().timing().resendMs());
@@ -201,7 +196,7 @@ class LogReplicationTest {
 
     @Test
     void aReadWaitsForTheNoOpOfTheTerm() {
-        OneReplica leader = OneReplica.of(3);
+        leader = OneReplica.of(3);
         leader.win();
         assertThat(sent(leader.input(new Read(1)), 1, Heartbeat.class)).isEmpty();
         var effects = leader.hear(1, new Appended(1));
@@ -214,7 +209,6 @@ class LogReplicationTest {
 
     @Test
     void oneRoundConfirmsAllReadsThatCameBeforeIt() {
-        OneReplica leader = OneReplica.leading(3);
         leader.input(new Read(1));
         leader.input(new Read(2));
         leader.input(new Read(3));
@@ -227,7 +221,6 @@ class LogReplicationTest {
 
     @Test
     void aReadWaitsUntilTheStateHasReachedItsIndex() {
-        OneReplica leader = OneReplica.leading(3);
         leader.appliesWait = true;
         leader.input(new Propose(1, new byte[1]));
         leader.hear(1, new Appended(2));
@@ -240,7 +233,6 @@ class LogReplicationTest {
 
     @Test
     void whoLeadsNoMoreRefusesTheReadsThatWait() {
-        OneReplica leader = OneReplica.leading(3);
         leader.input(new Read(1));
         assertThat(only(leader.hear(2, 9, new HeartbeatReply(0, 0)), Refused.class))
                 .containsExactly(new Refused(1, new Refusal.NotLeader(null)));
@@ -251,7 +243,6 @@ class LogReplicationTest {
     @Test
     void aChangeIsInForceAsSoonAsItIsInTheLogAndGoneWhenItIsCutOff() {
         Configuration four = configuration(4);
-        OneReplica replica = OneReplica.of(3);
         replica.hear(1, 1, new Append(Position.START, 0, List.of(configurationEntry(1, 1, four))));
         assertThat(replica.machine.configuration()).isEqualTo(four);
         replica.hear(2, 2, new Append(Position.START, 0, List.of(entry(1, 2))));
@@ -260,7 +251,7 @@ class LogReplicationTest {
 
     @Test
     void oneChangeAtATimeAndNoneBeforeAnEntryOfTheOwnTermIsCommitted() {
-        OneReplica leader = OneReplica.of(3);
+        leader = OneReplica.of(3);
         leader.win();
         Change add = new Change(1, new ConfigurationChange.AddLearner(id(7)));
         assertThat(refusal(leader.input(add))).isInstanceOf(Refusal.ChangeNotYet.class);
@@ -281,7 +272,7 @@ class LogReplicationTest {
 
     @Test
     void noChangeIsBegunThatThoseWhoAnswerCouldNotCommit() {
-        OneReplica leader = OneReplica.leading(5);
+        leader = OneReplica.leading(5);
         Change live = new Change(1, new ConfigurationChange.Remove(id(1)));
         assertThat(refusal(leader.input(live)))
                 .as("of the replicas 0, 2, 3 and 4 two answer")
@@ -301,7 +292,6 @@ class LogReplicationTest {
 
     @Test
     void senselessChangesAreRefusedWithTheReason() {
-        OneReplica leader = OneReplica.leading(3);
         assertThat(refusal(leader.input(new Change(1, new ConfigurationChange.Promote(id(9))))))
                 .isInstanceOf(Refusal.Senseless.class)
                 .asString()
@@ -310,7 +300,6 @@ class LogReplicationTest {
 
     @Test
     void aLeaderThatLeavesIsNotCountedAndStepsDownOnceThatIsCommitted() {
-        OneReplica leader = OneReplica.leading(3);
         leader.hear(2, new Appended(1));
         leader.input(new Change(1, new ConfigurationChange.Remove(id(0))));
         leader.hear(1, new Appended(2));
@@ -324,7 +313,7 @@ class LogReplicationTest {
     void aLearnerIsNoPartOfAMajority() {
         TreeSet<ReplicaId> learner = new TreeSet<>(List.of(id(7)));
         Configuration mixed = new Configuration(configuration(3).voters(), learner);
-        OneReplica leader = OneReplica.of(Saved.nothing(mixed));
+        leader = OneReplica.of(Saved.nothing(mixed));
         leader.win();
         leader.hear(7, new Appended(1));
         assertThat(leader.machine.commitIndex()).isZero();
@@ -350,7 +339,7 @@ class LogReplicationTest {
 
     @Test
     void whoIsBehindTheLogIsSentTheStatePieceByPiece() {
-        OneReplica leader = compacted();
+        leader = compacted();
         var begun = leader.hear(1, new Mismatch(100, Position.START));
         LoadChunk first = only(begun, LoadChunk.class).getFirst();
         assertThat(first.offset()).isZero();
@@ -368,7 +357,7 @@ class LogReplicationTest {
 
     @Test
     void aStateReplacesTheLogAtOnceWithItsConfigurationAndIsAcknowledgedWhenDurable() {
-        OneReplica replica = follower(entry(1, 1), entry(2, 1));
+        replica = follower(entry(1, 1), entry(2, 1));
         replica.storesWait = true;
         Mark mark = new Mark(new Position(9, 2), configuration(5));
         assertThat(sent(replica.hear(1, 2, new Chunk(mark, 0, 4, new byte[2])), 1, ChunkTaken.class))
@@ -393,7 +382,6 @@ class LogReplicationTest {
     @Test
     void theLogIsShortenedBehindTheAppliedState() {
         var compaction = ConsensusConfig.standard().compaction();
-        OneReplica replica = OneReplica.of(3);
         long index = 0;
         List<Compact> compacts = new ArrayList<>();
         while (compacts.isEmpty() && index < 2L * compaction.compactEntries()) {

@@ -40,9 +40,10 @@ class RaftElectionTest {
 
     private static final Vote STANDS = new Vote(new Position(5, 5), Cause.SILENCE);
 
+    private OneReplica replica = OneReplica.of(3);
+
     @Test
     void silenceIsFollowedByAPreVoteThatChangesNothing() {
-        OneReplica replica = OneReplica.of(3);
         List<ConsensusEffect> effects = replica.pass(2 * ELECTION_MS);
         assertThat(sent(effects, 1, PreVote.class)).contains(new PreVote(Position.START));
         assertThat(only(effects, Store.class)).isEmpty();
@@ -51,7 +52,6 @@ class RaftElectionTest {
 
     @Test
     void votesAreAskedForOnlyOnceTheOwnOneIsDurable() {
-        OneReplica replica = OneReplica.of(3);
         replica.pass(2 * ELECTION_MS);
         replica.storesWait = true;
         assertThat(sent(replica.hear(1, 1, new PreVoteReply(Ballot.GRANTED)), 2, Vote.class))
@@ -62,7 +62,6 @@ class RaftElectionTest {
 
     @Test
     void ownVoteCountsOnlyOnceItIsDurable() {
-        OneReplica replica = OneReplica.of(3);
         replica.pass(2 * ELECTION_MS);
         replica.storesWait = true;
         replica.hear(1, 1, new PreVoteReply(Ballot.GRANTED));
@@ -74,7 +73,7 @@ class RaftElectionTest {
 
     @Test
     void oneVoterLeadsWithoutAskingAnybody() {
-        OneReplica replica = OneReplica.of(1);
+        replica = OneReplica.of(1);
         replica.pass(2 * ELECTION_MS);
         assertThat(replica.machine.role()).isEqualTo(Role.LEADER);
         assertThat(replica.machine.commitIndex()).isEqualTo(1);
@@ -82,7 +81,7 @@ class RaftElectionTest {
 
     @Test
     void whoIsNoVoterNeverStands() {
-        OneReplica replica = OneReplica.of(Saved.nothing(Configuration.NONE));
+        replica = OneReplica.of(Saved.nothing(Configuration.NONE));
         assertThat(replica.pass(10 * ELECTION_MS)).isEmpty();
     }
 
@@ -104,7 +103,6 @@ class RaftElectionTest {
 
     @Test
     void aVoteLeavesOnlyOnceItIsDurable() {
-        OneReplica replica = OneReplica.of(3);
         replica.storesWait = true;
         assertThat(sent(replica.hear(1, 7, STANDS), 1, VoteReply.class)).isEmpty();
         assertThat(sent(replica.sync(), 1, VoteReply.class)).containsExactly(new VoteReply(Ballot.GRANTED));
@@ -112,7 +110,6 @@ class RaftElectionTest {
 
     @Test
     void oneVotePerTermAlsoAfterARestart() {
-        OneReplica replica = OneReplica.of(3);
         List<ConsensusEffect> effects = replica.hear(1, 7, STANDS);
         HardState stored = only(effects, Store.class).getLast().hardState();
         assertThat(stored).isEqualTo(new HardState(7, id(1)));
@@ -126,7 +123,7 @@ class RaftElectionTest {
     @Test
     void aLogThatIsBehindGetsNoVote() {
         Mark start = Mark.start(configuration(3));
-        OneReplica replica = OneReplica.of(new Saved(new HardState(2, null), start, List.of(entry(1, 1), entry(2, 2))));
+        replica = OneReplica.of(new Saved(new HardState(2, null), start, List.of(entry(1, 1), entry(2, 2))));
         assertThat(sent(replica.hear(1, 3, new Vote(new Position(9, 1), Cause.SILENCE)), 1, VoteReply.class))
                 .containsExactly(new VoteReply(Ballot.REFUSED));
         assertThat(sent(replica.hear(1, 4, new Vote(new Position(1, 2), Cause.SILENCE)), 1, VoteReply.class))
@@ -137,7 +134,6 @@ class RaftElectionTest {
 
     @Test
     void whoHearsItsLeaderHelpsNobodyElse() {
-        OneReplica replica = OneReplica.of(3);
         replica.hear(1, 1, new Heartbeat(0, 0));
         PreVoteReply refused = new PreVoteReply(Ballot.REFUSED);
         assertThat(sent(replica.hear(2, 2, new PreVote(new Position(5, 5))), 2, PreVoteReply.class))
@@ -152,7 +148,6 @@ class RaftElectionTest {
 
     @Test
     void whomTheLeaderAskedToStandIsHelpedAtOnce() {
-        OneReplica replica = OneReplica.of(3);
         replica.hear(1, 1, new Heartbeat(0, 0));
         Vote handedOver = new Vote(new Position(5, 5), Cause.HANDOVER);
         assertThat(sent(replica.hear(2, 2, handedOver), 2, VoteReply.class))
@@ -161,7 +156,7 @@ class RaftElectionTest {
 
     @Test
     void aLeaderThatHearsNoMajorityStepsDown() {
-        OneReplica replica = OneReplica.leading(3);
+        replica = OneReplica.leading(3);
         replica.pass(ELECTION_MS - Consensus.TICK_MS);
         assertThat(replica.machine.role()).isEqualTo(Role.LEADER);
         replica.hear(2, new HeartbeatReply(0, 0));
@@ -174,7 +169,6 @@ class RaftElectionTest {
 
     @Test
     void aLeaderOfAnEarlierTermHearsOfTheLaterOne() {
-        OneReplica replica = OneReplica.of(3);
         replica.hear(1, 7, STANDS);
         var effects = replica.hear(2, 3, new Append(Position.START, 0, List.of(entry(1, 3))));
         assertThat(sent(effects, 2, HeartbeatReply.class)).hasSize(1);
@@ -188,7 +182,7 @@ class RaftElectionTest {
 
     @Test
     void theLeadIsHandedToWhoHasTheWholeLogAndNothingIsProposedMeanwhile() {
-        OneReplica replica = OneReplica.leading(3);
+        replica = OneReplica.leading(3);
         assertThat(sent(replica.input(new HandOver(1, id(2))), 2, StandNow.class))
                 .isEmpty();
         assertThat(only(replica.input(new Propose(2, new byte[1])), Refused.class))
@@ -205,7 +199,6 @@ class RaftElectionTest {
 
     @Test
     void whoIsAskedToStandDoesSoWithoutAPreVote() {
-        OneReplica replica = OneReplica.of(3);
         replica.hear(1, 1, new Heartbeat(0, 0));
         var effects = replica.hear(1, 1, new StandNow());
         assertThat(sent(effects, 2, Vote.class)).containsExactly(new Vote(Position.START, Cause.HANDOVER));
@@ -214,7 +207,7 @@ class RaftElectionTest {
 
     @Test
     void whoLostWhatWasSyncedNeverSpeaksAgain() {
-        OneReplica replica = new OneReplica(
+        replica = new OneReplica(
                 Saved.nothing(configuration(3)), new Damage.SyncedLost("entry 7"), ConsensusConfig.standard());
         assertThat(replica.machine.role()).isEqualTo(Role.LOST);
         assertThat(replica.pass(3 * ELECTION_MS)).isEmpty();

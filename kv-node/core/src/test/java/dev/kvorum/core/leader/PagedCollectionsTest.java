@@ -106,7 +106,7 @@ class PagedCollectionsTest {
             }
         }
         for (String line : List.of("SPOP s 200", "ZPOPMIN z 200", "HRANDFIELD h 200")) {
-            assertThat(redis.call(line.split(" ", -1))).isNotInstanceOf(Answer.Failure.class);
+            assertThat(redis.ask(line)).isNotInstanceOf(Answer.Failure.class);
             assertThat(redis.runs).as(line).isLessThan(8);
         }
     }

@@ -34,15 +34,14 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Grant;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -346,7 +345,7 @@ final class ThreeLanes {
     }
 
     static ClientRequest request(Key key, Operation operation) {
-        return new ClientRequest(key, operation, new Levels(2, 2, Durability.FSYNC, 1), null, 0, 2_000);
+        return SampleRequests.of(key, operation, 2, 2);
     }
 
     boolean recordsNothing() {

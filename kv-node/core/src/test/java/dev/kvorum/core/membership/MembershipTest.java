@@ -37,9 +37,11 @@ import org.junit.jupiter.api.Test;
 
 class MembershipTest {
 
+    private Conversation talk = new Conversation();
+
     @Test
     void aStartAsksThreeSeedsForEverythingAndNeverItself() {
-        Conversation talk = new Conversation(seed(0), seed(1), seed(2), seed(3), seed(4));
+        talk = new Conversation(seed(0), seed(1), seed(2), seed(3), seed(4));
         List<Send> asked = sent(talk.tick(), ExchangeRequest.class);
         assertThat(asked).hasSize(3).allMatch(send -> send.transport() == Transport.TCP);
         assertThat(asked).extracting(Send::to).doesNotContain(node(0)).doesNotHaveDuplicates();
@@ -47,7 +49,7 @@ class MembershipTest {
 
     @Test
     void seedsAreAskedEachSecondUntilOneExchangesThenMoreRarely() {
-        Conversation talk = new Conversation(seed(1), seed(2));
+        talk = new Conversation(seed(1), seed(2));
         talk.tick();
         assertThat(sent(talk.pass(5_000), ExchangeRequest.class)).hasSize(5);
         talk.hear(1, new ExchangeReply(List.of()));
@@ -58,7 +60,6 @@ class MembershipTest {
 
     @Test
     void aNodeIsMetByItsOwnWordAtTheHeadOfAPacket() {
-        Conversation talk = new Conversation();
         List<MembershipEffect> effects = talk.hear(1, new Gossip());
         assertThat(only(effects, MemberChanged.class))
                 .singleElement()
@@ -69,7 +70,6 @@ class MembershipTest {
 
     @Test
     void aPingIsAnsweredToWhereItCameFrom() {
-        Conversation talk = new Conversation();
         assertThat(sent(talk.hear(1, new Ping(42)), Ack.class)).singleElement().satisfies(ack -> {
             assertThat(ack.contact()).isEqualTo(new Contact("10.0.0.1", 40_000));
             assertThat(ack.packet().message()).isEqualTo(new Ack(42));
@@ -79,7 +79,6 @@ class MembershipTest {
 
     @Test
     void aPingOverAStreamIsAnsweredOverAStreamToTheAdvertisedContact() {
-        Conversation talk = new Conversation();
         var ping = received(Transport.TCP, Conversation.CLUSTER, node(0), word(1, 1), new Ping(42));
         assertThat(sent(talk.input(ping), Ack.class)).singleElement().satisfies(ack -> {
             assertThat(ack.contact()).isEqualTo(profile(1).contact());
@@ -89,7 +88,6 @@ class MembershipTest {
 
     @Test
     void packetsOfAnotherClusterAreDroppedWithATrace() {
-        Conversation talk = new Conversation();
         var foreign = received(Transport.UDP, "cluster-2", node(0), word(1, 1), new Ping(1));
         List<MembershipEffect> effects = talk.input(foreign);
         assertThat(effects).hasSize(1);
@@ -100,7 +98,6 @@ class MembershipTest {
 
     @Test
     void packetsForAnotherNodeAreNotAnswered() {
-        Conversation talk = new Conversation();
         var forOther = received(Transport.UDP, Conversation.CLUSTER, node(9), word(1, 1), new Ping(1));
         List<MembershipEffect> effects = talk.input(forOther);
         assertThat(effects).hasSize(1);
@@ -109,7 +106,6 @@ class MembershipTest {
 
     @Test
     void aPacketUnderOurOwnIdIsDroppedWithATrace() {
-        Conversation talk = new Conversation();
         assertThat(traces(talk.hear(word(0, 7), new Ping(1)), MembershipTrace.OwnIdSeen.class))
                 .hasSize(1);
         assertThat(talk.member(0).incarnation()).isEqualTo(1);
@@ -117,13 +113,13 @@ class MembershipTest {
 
     @Test
     void oneMemberIsProbedPerInterval() {
-        Conversation talk = new Conversation().knowing(1, 2, 3);
+        talk.knowing(1, 2, 3);
         assertThat(sent(talk.passAnswered(10_000), Ping.class)).hasSize(10);
     }
 
     @Test
     void aSilentMemberIsTriedThroughThreeOthersAndOverAStreamBeforeItIsSuspected() {
-        Conversation talk = new Conversation().knowing(1, 2, 3, 4, 5);
+        talk.knowing(1, 2, 3, 4, 5);
         Send ping = sent(talk.tick(), Ping.class).getFirst();
         List<MembershipEffect> later = talk.pass(500);
         assertThat(sent(later, PingRequest.class))
@@ -142,7 +138,7 @@ class MembershipTest {
 
     @Test
     void anAnswerThroughARelayEndsTheProbe() {
-        Conversation talk = new Conversation().knowing(1, 2, 3);
+        talk.knowing(1, 2, 3);
         Send ping = sent(talk.tick(), Ping.class).getFirst();
         Send request = sent(talk.pass(500), PingRequest.class).getFirst();
         List<MembershipEffect> effects = talk.hear(request.to().low(), new Ack(sequence(ping)));
@@ -154,7 +150,7 @@ class MembershipTest {
 
     @Test
     void answersWithAnotherNumberOrFromAStrangerDoNotEndTheProbe() {
-        Conversation talk = new Conversation().knowing(1, 2);
+        talk.knowing(1, 2);
         Send ping = sent(talk.tick(), Ping.class).getFirst();
         int target = ping.to().low();
         int other = 3 - target;
@@ -168,7 +164,7 @@ class MembershipTest {
 
     @Test
     void aRelayPassesTheAnswerOn() {
-        Conversation talk = new Conversation().knowing(1, 2);
+        talk.knowing(1, 2);
         Send ping = sent(talk.hear(1, new PingRequest(77, node(2))), Ping.class).getFirst();
         assertThat(ping.to()).isEqualTo(node(2));
         List<Send> passedOn = sent(talk.hear(2, new Ack(sequence(ping))), Ack.class);
@@ -180,7 +176,7 @@ class MembershipTest {
 
     @Test
     void aRelayWithoutAnAnswerSaysSoInTime() {
-        Conversation talk = new Conversation().knowing(1, 2);
+        talk.knowing(1, 2);
         talk.tick();
         talk.hear(1, new PingRequest(77, node(2)));
         assertThat(sent(talk.pass(300), Nack.class)).isEmpty();
@@ -193,7 +189,7 @@ class MembershipTest {
 
     @Test
     void aRelayThatDoesNotKnowTheTargetSaysSoAtOnce() {
-        Conversation talk = new Conversation().knowing(1);
+        talk.knowing(1);
         assertThat(sent(talk.hear(1, new PingRequest(77, node(2))), Nack.class)).hasSize(1);
     }
 
@@ -215,7 +211,7 @@ class MembershipTest {
 
     @Test
     void aLowScoreIsToldAndStretchesOurProbing() {
-        Conversation talk = new Conversation().knowing(1, 2, 3);
+        talk.knowing(1, 2, 3);
         List<MembershipEffect> effects = talk.input(new ScoreChanged(50));
         assertThat(traces(effects, MembershipTrace.StretchChanged.class))
                 .containsExactly(new MembershipTrace.StretchChanged(5));
@@ -227,7 +223,7 @@ class MembershipTest {
 
     @Test
     void anothersScoreIsSeen() {
-        Conversation talk = new Conversation().knowing(1);
+        talk.knowing(1);
         Rumour slow = new Rumour(node(1), profile(1), MemberState.ALIVE, new Vitals(1, 2, 30), node(1));
         assertThat(only(talk.hear(slow, new Gossip()), MemberChanged.class)).hasSize(1);
         assertThat(talk.member(1).score()).isEqualTo(30);
@@ -253,7 +249,7 @@ class MembershipTest {
 
     @Test
     void oneAccuserCountsOnce() {
-        Conversation talk = accused();
+        talk = accused();
         for (int again = 0; again < 5; again++) {
             talk.hear(2, new Gossip(), rumour(1, MemberState.SUSPECT, 1, 2));
         }
@@ -263,7 +259,7 @@ class MembershipTest {
 
     @Test
     void aSuspectRefutesWithAHigherIncarnationOnly() {
-        Conversation talk = accused();
+        talk = accused();
         talk.hear(word(1, 1), new Gossip());
         assertThat(talk.state(1)).isEqualTo(MemberState.SUSPECT);
         talk.hear(word(1, 2), new Gossip());
@@ -275,18 +271,13 @@ class MembershipTest {
 
     @Test
     void aSuspectIsToldWithTheNextPacketToIt() {
-        Conversation talk = accused();
-        assertThat(sent(talk.hear(1, new Ping(5)), Ack.class)
-                        .getFirst()
-                        .packet()
-                        .gossip())
-                .first()
-                .isEqualTo(rumour(1, MemberState.SUSPECT, 1, 2));
+        talk = accused();
+        assertThat(gossipOfAck(talk.hear(1, new Ping(5)))).first().isEqualTo(rumour(1, MemberState.SUSPECT, 1, 2));
     }
 
     @Test
     void aDeathHeardFromAnotherIsOneMoreAccusation() {
-        Conversation talk = new Conversation().knowing(1, 2, 3, 4, 5);
+        talk.knowing(1, 2, 3, 4, 5);
         talk.hear(2, new Gossip(), rumour(1, MemberState.DEAD, 1, 2));
         assertThat(talk.state(1)).isEqualTo(MemberState.SUSPECT);
         List<MembershipEffect> second = talk.hear(3, new Gossip(), rumour(1, MemberState.DEAD, 1, 3));
@@ -296,7 +287,7 @@ class MembershipTest {
 
     @Test
     void theDeathOfAStrangerIsTakenAsHeard() {
-        Conversation talk = new Conversation().knowing(2);
+        talk.knowing(2);
         talk.hear(2, new Gossip(), rumour(1, MemberState.DEAD, 4, 2));
         assertThat(talk.state(1)).isEqualTo(MemberState.DEAD);
         talk.hear(2, new Gossip(), rumour(3, MemberState.LEFT, 4, 3));
@@ -305,7 +296,6 @@ class MembershipTest {
 
     @Test
     void whatIsSaidOfUsIsRefutedAtOnce() {
-        Conversation talk = new Conversation();
         List<MembershipEffect> effects = talk.hear(1, new Ping(5), rumour(0, MemberState.SUSPECT, 1, 2));
         assertThat(only(effects, SelfRefuted.class)).containsExactly(new SelfRefuted(MemberState.SUSPECT, 2));
         assertThat(sent(effects, Ack.class).getFirst().packet().sender().incarnation())
@@ -317,7 +307,7 @@ class MembershipTest {
 
     @Test
     void aRestartedNodeGoesAboveItsEarlierLife() {
-        Conversation talk = new Conversation(seed(1));
+        talk = new Conversation(seed(1));
         talk.tick();
         List<MembershipEffect> effects = talk.hear(1, new ExchangeReply(List.of(rumour(0, MemberState.DEAD, 7, 1))));
         assertThat(only(effects, SelfRefuted.class)).containsExactly(new SelfRefuted(MemberState.DEAD, 8));
@@ -326,7 +316,7 @@ class MembershipTest {
 
     @Test
     void anEarlierLifeThatStillCountsAsAliveIsOvertakenWithoutARefutation() {
-        Conversation talk = new Conversation(seed(1));
+        talk = new Conversation(seed(1));
         talk.tick();
         Rumour earlier = new Rumour(node(0), profile(9), MemberState.ALIVE, new Vitals(1, 500, 100), node(0));
         List<MembershipEffect> effects = talk.hear(1, new ExchangeReply(List.of(earlier)));
@@ -337,19 +327,13 @@ class MembershipTest {
 
     @Test
     void aPeerThatKnowsLessOfItselfThanWeDoIsTold() {
-        Conversation talk = new Conversation();
         talk.hear(word(1, 7), new Gossip());
-        assertThat(sent(talk.hear(word(1, 1), new Ping(5)), Ack.class)
-                        .getFirst()
-                        .packet()
-                        .gossip())
-                .first()
-                .isEqualTo(word(1, 7));
+        assertThat(gossipOfAck(talk.hear(word(1, 1), new Ping(5)))).first().isEqualTo(word(1, 7));
     }
 
     @Test
     void anExchangeIsAnsweredWithAllThatIsKnown() {
-        Conversation talk = new Conversation().knowing(1, 2);
+        talk.knowing(1, 2);
         List<Send> replies = sent(talk.hear(1, new ExchangeRequest(List.of(word(3, 4)))), ExchangeReply.class);
         assertThat(replies).singleElement().satisfies(reply -> {
             assertThat(reply.transport()).isEqualTo(Transport.TCP);
@@ -361,7 +345,7 @@ class MembershipTest {
 
     @Test
     void theDeadAreAskedAtALowRateByTurnsOverBothTransports() {
-        Conversation talk = new Conversation().knowing(2);
+        talk.knowing(2);
         talk.hear(2, new Gossip(), rumour(1, MemberState.DEAD, 4, 2));
         talk.tick();
         List<Send> asked = sent(talk.passAnswered(30_000), Ping.class).stream()
@@ -374,7 +358,7 @@ class MembershipTest {
 
     @Test
     void aMemberThatReturnsFromTheDeadIsGreetedWithAnExchange() {
-        Conversation talk = new Conversation().knowing(2);
+        talk.knowing(2);
         talk.hear(2, new Gossip(), rumour(1, MemberState.DEAD, 4, 2));
         List<MembershipEffect> effects = talk.hear(word(1, 5), new Ping(9));
         assertThat(talk.state(1)).isEqualTo(MemberState.ALIVE);
@@ -383,7 +367,7 @@ class MembershipTest {
 
     @Test
     void aLoopThatStoodStillIsReportedAndNobodySuffersForIt() {
-        Conversation talk = accused();
+        talk = accused();
         talk.passAnswered(23_000);
         talk.nowMs += 60_000;
         List<MembershipEffect> effects = talk.tick();
@@ -394,7 +378,7 @@ class MembershipTest {
 
     @Test
     void noGapIsReportedWhileTicksComeInTime() {
-        Conversation talk = new Conversation().knowing(1);
+        talk.knowing(1);
         talk.tick();
         assertThat(only(talk.pass(10_000), LoopGap.class)).isEmpty();
         talk.nowMs += 1_000;
@@ -405,7 +389,7 @@ class MembershipTest {
 
     @Test
     void aRumourIsToldABoundedNumberOfTimes() {
-        Conversation talk = new Conversation().knowing(1, 2, 3);
+        talk.knowing(1, 2, 3);
         talk.tick();
         talk.passAnswered(30_000);
         talk.hear(1, new Gossip(), word(4, 1));
@@ -418,7 +402,7 @@ class MembershipTest {
 
     @Test
     void aGoodByeIsToldThenReported() {
-        Conversation talk = new Conversation().knowing(1, 2, 3);
+        talk.knowing(1, 2, 3);
         talk.tick();
         List<MembershipEffect> effects = talk.input(new Leave());
         assertThat(sent(effects, Gossip.class)).hasSize(3);
@@ -431,14 +415,13 @@ class MembershipTest {
 
     @Test
     void aNodeAloneLeavesAtOnce() {
-        Conversation talk = new Conversation();
         talk.input(new Leave());
         assertThat(only(talk.tick(), Left.class)).hasSize(1);
     }
 
     @Test
     void whoLeftIsNotProbedAndIsForgottenInTheEnd() {
-        Conversation talk = new Conversation().knowing(1);
+        talk.knowing(1);
         talk.hear(rumour(1, MemberState.LEFT, 1, 1), new Gossip());
         assertThat(talk.state(1)).isEqualTo(MemberState.LEFT);
         talk.tick();
@@ -450,7 +433,7 @@ class MembershipTest {
 
     @Test
     void aChangedAddressTravelsUnderARaisedIncarnation() {
-        Conversation talk = new Conversation().knowing(1);
+        talk.knowing(1);
         talk.input(new ProfileChanged(profile(8)));
         assertThat(talk.member(0).profile()).isEqualTo(profile(8));
         assertThat(talk.member(0).incarnation()).isEqualTo(2);
@@ -464,7 +447,6 @@ class MembershipTest {
 
     @Test
     void heartbeatsGrowByOnePerInterval() {
-        Conversation talk = new Conversation();
         talk.tick();
         talk.pass(10_000);
         assertThat(talk.member(0).heartbeat()).isEqualTo(11);
@@ -478,7 +460,7 @@ class MembershipTest {
                 standard.suspecting(),
                 standard.gossiping(),
                 new MembershipConfig.Upkeep(10_000, 5_000, 10_000, 3_600_000, 2));
-        Conversation talk = new Conversation(small).knowing(1, 2);
+        talk = new Conversation(small).knowing(1, 2);
         assertThat(traces(talk.hear(3, new Gossip()), MembershipTrace.RosterFull.class))
                 .containsExactly(new MembershipTrace.RosterFull(node(3)));
         assertThat(talk.machine.view().members()).hasSize(3);
@@ -501,5 +483,9 @@ class MembershipTest {
             case Nack(long sequence) -> sequence;
             case Gossip _, ExchangeRequest _, ExchangeReply _ -> -1;
         };
+    }
+
+    private static List<Rumour> gossipOfAck(List<MembershipEffect> effects) {
+        return sent(effects, Ack.class).getFirst().packet().gossip();
     }
 }

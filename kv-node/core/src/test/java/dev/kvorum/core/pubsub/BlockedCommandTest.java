@@ -238,7 +238,7 @@ class BlockedCommandTest {
         redis.call("XGROUP", "CREATE", "a", "g", "0", "MKSTREAM");
         BlockedCommand command = blocked(SERIES, "XREADGROUP GROUP g c BLOCK 0 STREAMS a >");
         assertThat(run(command)).isEqualTo(new Join());
-        redis.call(change.split(" ", -1));
+        redis.ask(change);
         command.onWake(command.topics().getFirst(), WakeCause.ELEMENT);
         assertThat(((Answer.Failure) ((End) run(command)).answer()).line()).startsWith(error);
     }

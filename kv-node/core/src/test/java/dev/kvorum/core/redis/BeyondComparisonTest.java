@@ -73,7 +73,7 @@ class BeyondComparisonTest {
     void hugeArgumentsAreRefused(String command, String reason) {
         redis.call("SET", "a", "x".repeat(9000));
         redis.call("SADD", "s", "x".repeat(9000));
-        assertThat(redis.call(command.split(" ", -1)))
+        assertThat(redis.ask(command))
                 .isInstanceOf(Answer.Failure.class)
                 .asString()
                 .contains(reason);

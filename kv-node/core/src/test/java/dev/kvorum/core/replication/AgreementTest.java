@@ -33,11 +33,10 @@ import dev.kvorum.core.lane.state.Horizons;
 import dev.kvorum.core.lane.state.Links;
 import dev.kvorum.core.lane.state.WarmUp;
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -288,10 +287,7 @@ class AgreementTest {
         assertThat(node.replyTo(request)).isNull();
         node.finishOne();
 
-        assertThat(node.replyTo(request))
-                .isInstanceOfSatisfying(
-                        ClientReply.Value.class,
-                        value -> assertThat(value.object()).isEqualTo(THEIRS));
+        assertThat(node.reply(request, ClientReply.Value.class).object()).isEqualTo(THEIRS);
         assertThat(node.of(Load.class)).hasSize(1);
         assertThat(node.sent(ReadReplica.class)).isEmpty();
     }
@@ -414,7 +410,7 @@ class AgreementTest {
     private int readsBeforeWriting(Key key) {
         node.effects.clear();
         var put = new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, Condition.NONE);
-        node.ask(new ClientRequest(key, put, new Levels(2, 2, Durability.FSYNC, 1), null, 0, 2_000));
+        node.ask(SampleRequests.of(key, put, 2, 2));
         return node.sent(HashedRead.class).size() + node.sent(ReadReplica.class).size();
     }
 

@@ -140,10 +140,7 @@ class ForwardsTest {
         assertThat(again.message().request().id()).isNotNull();
         home.hear(id(2), new Forwarded(again.message().id(), ANSWER));
 
-        assertThat(home.replyTo(write))
-                .isInstanceOfSatisfying(
-                        ClientReply.Failed.class,
-                        failed -> assertThat(failed.outcome()).isEqualTo(Outcome.UNKNOWN));
+        assertThat(home.reply(write, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.UNKNOWN);
     }
 
     @Test

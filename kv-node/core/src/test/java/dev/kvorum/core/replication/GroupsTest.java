@@ -16,6 +16,7 @@ import dev.kvorum.core.request.ExpiryRule;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
@@ -61,8 +62,7 @@ class GroupsTest {
     }
 
     private long ask(Operation operation, int write, int timeoutMs) {
-        return home.ask(
-                new ClientRequest(KEY, operation, new Levels(2, write, Durability.FSYNC, 1), null, 0, timeoutMs));
+        return home.ask(SampleRequests.of(KEY, operation, 2, write).withTimeoutMs(timeoutMs));
     }
 
     private static String text(KvObject object) {

@@ -31,12 +31,14 @@ import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketSettings.Conflict;
+import dev.kvorum.core.ring.BucketSettings.Mode;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Fleet;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
-import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.ShardEntry;
@@ -222,21 +224,14 @@ final class OneOfThree {
 
     private static Ring ring(long epoch, int... numbers) {
         List<RingNode> nodes = IntStream.of(numbers)
-                .mapToObj(
-                        i -> new RingNode(id(i), "n" + i, "z" + i, 1, "h" + i, new Ports(8080, 6379, 7600, 7601, 9600)))
+                .mapToObj(i -> new RingNode(id(i), "n" + i, "z" + i, 1, "h" + i, Fleet.PORTS))
                 .toList();
         List<NodeId> replicas = nodes.stream().map(RingNode::id).toList();
         return Ring.at("c", epoch, numbers.length, nodes, List.of(new ShardEntry(0, epoch, replicas)));
     }
 
     static BucketSettings bucket(String name, int write) {
-        return new BucketSettings(
-                name,
-                BucketSettings.Mode.QUORUM,
-                BucketSettings.Conflict.SIBLINGS,
-                Level.exactly(2),
-                Level.exactly(write),
-                false);
+        return new BucketSettings(name, Mode.QUORUM, Conflict.SIBLINGS, Level.exactly(2), Level.exactly(write), false);
     }
 
     // ---- time and inputs

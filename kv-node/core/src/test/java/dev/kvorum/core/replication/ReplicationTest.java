@@ -242,10 +242,7 @@ class ReplicationTest {
         OneOfThree fresh = OneOfThree.justStarted();
         long early = fresh.put("value", null);
         fresh.run(Admission.PATIENCE_MS);
-        assertThat(fresh.replyTo(early))
-                .isInstanceOfSatisfying(
-                        ClientReply.Failed.class,
-                        failed -> assertThat(failed.outcome()).isEqualTo(Outcome.NOT_APPLIED));
+        assertThat(fresh.reply(early, ClientReply.Failed.class).outcome()).isEqualTo(Outcome.NOT_APPLIED);
         long late = fresh.put("value", null);
         assertThat(fresh.replyTo(late)).isInstanceOf(ClientReply.Failed.class);
     }

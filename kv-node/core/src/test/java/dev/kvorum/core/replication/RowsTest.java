@@ -20,11 +20,10 @@ import dev.kvorum.core.lane.Standing;
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.change.Loss;
@@ -218,8 +217,7 @@ class RowsTest {
     @Test
     void bucketIsKnownFromTheMomentItIsTold() {
         Key other = new Key(1, KEY.bytes());
-        var read =
-                new ClientRequest(other, new Operation.Read(), new Levels(2, 2, Durability.FSYNC, 1), null, 0, 2_000);
+        var read = SampleRequests.of(other, new Operation.Read(), 2, 2);
         Failed early = failure(home.ask(read));
         assertThat(early.code()).isEqualTo(ErrorCode.BUCKET_UNKNOWN);
         assertThat(early.outcome()).isEqualTo(Outcome.NOT_APPLIED);

@@ -8,12 +8,10 @@ import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ReplicationMessage.Yielded;
 import dev.kvorum.core.lane.Standing;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
@@ -75,7 +73,7 @@ class TakeOverReadsTest {
         backs(4);
         home.effects.clear();
         var lock = new Operation.Put(Kind.BYTES, "", new byte[1], Expiry.NEVER, new Condition.Absent());
-        return home.ask(new ClientRequest(OneOfThree.KEY, lock, new Levels(3, 3, Durability.FSYNC, 1), null, 0, 2_000));
+        return home.ask(SampleRequests.of(OneOfThree.KEY, lock, 3, 3));
     }
 
     private void backs(int peer) {

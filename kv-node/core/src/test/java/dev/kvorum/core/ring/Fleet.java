@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Builds nodes for placement tests. A node's id is derived from its number, and all nodes use the same ports. */
-final class Fleet {
+public final class Fleet {
 
-    static final Ports PORTS = new Ports(8080, 6379, 7600, 7601, 9600);
+    public static final Ports PORTS = new Ports(8080, 6379, 7600, 7601, 9600);
 
     private Fleet() {}
 
@@ -28,16 +28,13 @@ final class Fleet {
     }
 
     static Bootstrap document(int shards, int factor, List<RingNode> nodes) {
+        return document(
+                "cluster-1", shards, factor, nodes, List.of(nodes.getFirst().id()));
+    }
+
+    public static Bootstrap document(String id, int shards, int factor, List<RingNode> nodes, List<NodeId> voters) {
+        var buckets = List.of(BucketSettings.named("default"));
         return new Bootstrap(
-                "cluster-1",
-                1,
-                shards,
-                factor,
-                Level.QUORUM,
-                Level.QUORUM,
-                Durability.FSYNC,
-                nodes,
-                List.of(nodes.getFirst().id()),
-                List.of(BucketSettings.named("default")));
+                id, 1, shards, factor, Level.QUORUM, Level.QUORUM, Durability.FSYNC, nodes, voters, buckets);
     }
 }

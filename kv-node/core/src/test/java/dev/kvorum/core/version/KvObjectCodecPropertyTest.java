@@ -20,9 +20,10 @@ class KvObjectCodecPropertyTest {
     private static final List<String> TYPES =
             List.of("", "text/plain", "application/json", "application/octet-stream", "image/png; q=ü", "spelled out");
 
+    private final SplittableRandom random = new SplittableRandom(SEED);
+
     @Test
     void decodedBytesAreTheObjectThatWasEncoded() {
-        SplittableRandom random = new SplittableRandom(SEED);
         for (int i = 0; i < 80_000; i++) {
             KvObject object = object(random);
             byte[] bytes = object.encode();
@@ -36,7 +37,6 @@ class KvObjectCodecPropertyTest {
 
     @Test
     void everySingleFlippedBitIsDetected() {
-        SplittableRandom random = new SplittableRandom(SEED);
         for (int i = 0; i < 50; i++) {
             byte[] bytes = object(random).encode();
             for (int bit = 0; bit < 8 * bytes.length; bit++) {
@@ -49,7 +49,6 @@ class KvObjectCodecPropertyTest {
 
     @Test
     void everyMutationIsDetected() {
-        SplittableRandom random = new SplittableRandom(SEED);
         for (int i = 0; i < 80_000; i++) {
             byte[] bytes = object(random).encode();
             byte[] damaged = mutated(bytes, random);
@@ -61,7 +60,6 @@ class KvObjectCodecPropertyTest {
 
     @Test
     void nonsenseUnderAGoodChecksumIsReadOrCalledMalformedAndNothingElse() {
-        SplittableRandom random = new SplittableRandom(SEED);
         int malformed = 0;
         for (int i = 0; i < 80_000; i++) {
             byte[] bytes = object(random).encode();

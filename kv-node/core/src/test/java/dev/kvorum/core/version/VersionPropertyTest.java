@@ -20,9 +20,10 @@ class VersionPropertyTest {
     private static final long SEED = Long.getLong("kvorum.seed", 42);
     private static final int TRIPLES = 1_000_000;
 
+    private final SplittableRandom random = new SplittableRandom(SEED);
+
     @Test
     void mergeIsTheUnionOfWhatIsClaimed() {
-        SplittableRandom random = new SplittableRandom(SEED);
         for (int i = 0; i < TRIPLES; i++) {
             int a = Samples.mask(random);
             int b = Samples.mask(random);
@@ -36,7 +37,6 @@ class VersionPropertyTest {
 
     @Test
     void everySetOfDotsHasOneFormAndItsBytesAreReadBack() {
-        SplittableRandom random = new SplittableRandom(SEED);
         WireWriter out = new WireWriter();
         for (int i = 0; i < 100_000; i++) {
             int mask = Samples.mask(random);
@@ -58,7 +58,6 @@ class VersionPropertyTest {
 
     @Test
     void advancingClaimsEverythingOfTheActorUpToTheDot() {
-        SplittableRandom random = new SplittableRandom(SEED);
         for (int i = 0; i < 100_000; i++) {
             int mask = Samples.mask(random);
             int bit = random.nextInt(Samples.DOTS);

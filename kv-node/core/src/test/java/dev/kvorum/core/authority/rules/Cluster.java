@@ -18,10 +18,8 @@ import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.authority.state.StateForm;
 import dev.kvorum.core.ring.Bootstrap;
-import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
-import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.Fleet;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
@@ -212,16 +210,6 @@ public final class Cluster {
                 voters.add(id(node));
             }
         }
-        return new Bootstrap(
-                ID,
-                1,
-                shards,
-                Math.min(3, nodes),
-                Level.QUORUM,
-                Level.QUORUM,
-                Durability.FSYNC,
-                places,
-                voters,
-                List.of(BucketSettings.named("default")));
+        return Fleet.document(ID, shards, Math.min(3, nodes), places, voters);
     }
 }

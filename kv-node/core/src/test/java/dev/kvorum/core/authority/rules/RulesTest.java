@@ -35,6 +35,7 @@ import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.Recents;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.change.Loss;
@@ -119,12 +120,7 @@ class RulesTest {
     @Test
     void aNodeThatMovedChangesTheRingWithoutChangingAnyEntry() {
         Start here = start(0, 100, 2);
-        Start there = new Start(
-                Cluster.ID,
-                1,
-                new RingNode(id(0), "n-0", "zone-a", 7, "elsewhere", here.node().ports()),
-                here.volume(),
-                1);
+        Start there = placed(here, id(0), "n-0", 7, "elsewhere");
         assertThat(cluster.apply(new Register(there)))
                 .isEqualTo(new Registered(id(0), volume(100), NodeState.ACTIVE, 2));
         assertThat(cluster.state.shards()).allMatch(shard -> shard.epoch() == 1 && shard.isSettled());
@@ -138,12 +134,7 @@ class RulesTest {
         assertThat(cluster.apply(new Register(fresh)))
                 .isEqualTo(new Registered(id(7), volume(107), NodeState.ACTIVE, 2));
         Start namesake = start(8, 108, 1);
-        Start wrong = new Start(
-                Cluster.ID,
-                1,
-                new RingNode(id(8), "n-7", "zone-a", 1, "h", namesake.node().ports()),
-                namesake.volume(),
-                1);
+        Start wrong = placed(namesake, id(8), "n-7", 1, "h");
         assertThat(cluster.refusal(new Register(wrong))).isEqualTo(RefusalCode.NAME_TAKEN);
         assertThat(cluster.refusal(new Register(start(9, 107, 3)))).isEqualTo(RefusalCode.VOLUME_TAKEN);
     }
@@ -167,12 +158,7 @@ class RulesTest {
     @Test
     void aWipedVolumeComesBackUnderItsNameByTheProofOfItsPlace() {
         Start empty = start(0, 200, 1);
-        Start minted = new Start(
-                Cluster.ID,
-                1,
-                new RingNode(id(50), "n-0", "zone-a", 1, "host-0", empty.node().ports()),
-                empty.volume(),
-                1);
+        Start minted = placed(empty, id(50), "n-0", 1, "host-0");
         VolumeStart last = start(0, 100, 1).volume();
         assertThat(cluster.apply(new NewVolume(minted, new Proof.Place(last))))
                 .isEqualTo(new Registered(id(0), volume(200), NodeState.PENDING, 2));
@@ -405,5 +391,11 @@ class RulesTest {
         cluster.apply(new NewVolume(start(2, 901, 1), new Proof.Counter(volume(900), 9)));
         assertThat(cluster.refusal(new NewVolume(start(2, 900, 2), new Proof.Counter(volume(901), 9))))
                 .isEqualTo(RefusalCode.VOLUME_LOST);
+    }
+
+    /** A start in zone-a with the same volume and ports. */
+    private static Start placed(Start start, NodeId id, String name, int weight, String host) {
+        var node = new RingNode(id, name, "zone-a", weight, host, start.node().ports());
+        return new Start(Cluster.ID, 1, node, start.volume(), 1);
     }
 }

@@ -14,6 +14,8 @@ import dev.kvorum.core.authority.command.Proof;
 import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketSettings.Conflict;
+import dev.kvorum.core.ring.BucketSettings.Mode;
 import dev.kvorum.core.ring.Level;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,13 +52,8 @@ class SafeLossTest {
         StateDraft weak = new StateDraft(cluster.state);
         weak.weakestWrite = 1;
         StateDraft sloppy = new StateDraft(cluster.state);
-        sloppy.buckets.add(new BucketSettings(
-                "carts",
-                BucketSettings.Mode.QUORUM,
-                BucketSettings.Conflict.SIBLINGS,
-                Level.QUORUM,
-                Level.QUORUM,
-                true));
+        sloppy.buckets.add(
+                new BucketSettings("carts", Mode.QUORUM, Conflict.SIBLINGS, Level.QUORUM, Level.QUORUM, true));
 
         for (StateDraft draft : List.of(weak, sloppy)) {
             cluster.state = draft.toState();

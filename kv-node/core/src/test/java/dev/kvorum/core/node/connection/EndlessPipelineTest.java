@@ -12,11 +12,11 @@ class EndlessPipelineTest {
 
     private static final long LIMIT_US = 2_500_000;
 
+    private final RefusingServer server = new RefusingServer();
+
     @ParameterizedTest
     @ValueSource(ints = {3_000, 10_000, 10_300, 45_000})
     void aSteadyClientHasAllErrorsBeforeItSendsAgain(int gapUs) {
-        var server = new RefusingServer();
-
         int sent = sendUntilClosed(server, _ -> gapUs);
 
         assertThat(server.replies()).isEqualTo(sent);
@@ -37,7 +37,6 @@ class EndlessPipelineTest {
 
     @Test
     void aSlowNodeAnswersTheRestOfAPipelineWhoseFirstErrorHasLeft() {
-        var server = new RefusingServer();
         server.receiveWrite();
         server.receiveWrite();
         server.connection().onCloseOverdue();
@@ -52,7 +51,6 @@ class EndlessPipelineTest {
 
     @Test
     void aStoppingNodeLeavesTheClientASecondToReadItsLastErrors() {
-        var server = new RefusingServer();
         server.receiveWrite();
         server.receiveWrite();
         server.connection().onCloseOverdue();

@@ -6,10 +6,9 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import java.util.Comparator;
 import java.util.PriorityQueue;
@@ -18,13 +17,9 @@ import java.util.function.Consumer;
 /** The shell of one {@link Connection} to a full Redis bucket, on virtual time. Its client reads each reply at once. */
 final class RefusingServer implements Shell {
     private static final BucketSettings BUCKET = BucketSettings.redis("default");
-    private static final ClientRequest WRITE = new ClientRequest(
-            new Key(0, new byte[1]),
-            new Operation.Delete(Condition.NONE),
-            new Levels(2, 2, Durability.FSYNC, 1),
-            null,
-            0,
-            900);
+    private static final ClientRequest WRITE = SampleRequests.of(
+                    new Key(0, new byte[1]), new Operation.Delete(Condition.NONE), 2, 2)
+            .withTimeoutMs(900);
 
     private record Limits(int respPipelineDepth, int outputBufferBytes, int halfRequestTimeoutMs, int idleTimeoutMs)
             implements ConnectionLimits {}

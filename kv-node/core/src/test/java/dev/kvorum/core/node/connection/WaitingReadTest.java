@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
-import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -43,13 +41,8 @@ class WaitingReadTest {
     }
 
     private WaitingRead behind(@Nullable WaitingRead before, int replicas) {
-        var request = new ClientRequest(
-                new Key(0, new byte[1]),
-                new Operation.Read(),
-                new Levels(replicas, 2, Durability.FSYNC, 1),
-                null,
-                0,
-                900);
+        var request = SampleRequests.of(new Key(0, new byte[1]), new Operation.Read(), replicas, 2)
+                .withTimeoutMs(900);
         return new WaitingRead(request, replies::add, before, sink -> former -> submitted.add(sink), () -> arrivals);
     }
 }

@@ -13,12 +13,11 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.ReplyLimit;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
@@ -44,13 +43,9 @@ class LaneLoopTest {
     private static final int TICK_MS = 10;
     private static final int TIMEOUT_MS = 2_000;
     private static final NodeId NODE = new NodeId(0, 0, 1);
-    private static final ClientRequest INCREMENT = new ClientRequest(
-            new Key(0, new byte[] {1}),
-            new Operation.Add(1),
-            new Levels(1, 1, Durability.FSYNC, 1),
-            null,
-            0,
-            TIMEOUT_MS);
+    private static final ClientRequest INCREMENT = SampleRequests.of(
+                    new Key(0, new byte[] {1}), new Operation.Add(1), 1, 1)
+            .withTimeoutMs(TIMEOUT_MS);
 
     private final Shell shell = new Shell();
     private final LaneLoop loop = new LaneLoop(
@@ -118,16 +113,7 @@ class LaneLoopTest {
         WireWriter name = new WireWriter().putLong(1).putRaw(new byte[3]);
         NODE.write(name);
 
-        ofFile.ask(
-                nowMs,
-                1,
-                new ClientRequest(
-                        INCREMENT.key().hidden(name.toBytes()),
-                        new Operation.Read(),
-                        INCREMENT.levels(),
-                        null,
-                        0,
-                        TIMEOUT_MS));
+        ofFile.ask(nowMs, 1, SampleRequests.of(INCREMENT.key().hidden(name.toBytes()), new Operation.Read(), 1, 1));
 
         assertThat(shell.replies).as("answered without the other loop").hasSize(1);
     }

@@ -4,16 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.Key;
 import org.junit.jupiter.api.Test;
 
 class LoopInputTest {
 
-    private static final ClientRequest REQUEST = new ClientRequest(
-            new Key(0, new byte[] {1}), new Operation.Add(1), new Levels(2, 2, Durability.FSYNC, 1), null, 0, 2_000);
+    private static final ClientRequest REQUEST =
+            SampleRequests.of(new Key(0, new byte[] {1}), new Operation.Add(1), 2, 2);
 
     @Test
     void timeInTheQueueOfABusyLoopCountsAgainstTheTimeout() {

@@ -2,10 +2,8 @@ package dev.kvorum.core.node.lane;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.request.ClientRequest;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,13 +13,7 @@ class LoopRequestsTest {
 
     @Test
     void aProlongedRequestTimesOutThatMuchLater() {
-        var request = new ClientRequest(
-                new Key(0, new byte[] {1}),
-                new Operation.Add(1),
-                new Levels(1, 1, Durability.FSYNC, 1),
-                null,
-                0,
-                2_000);
+        var request = SampleRequests.of(new Key(0, new byte[] {1}), new Operation.Add(1), 1, 1);
         var requests = new LoopRequests();
         List<Long> late = new ArrayList<>();
         requests.add(0, 1, request);

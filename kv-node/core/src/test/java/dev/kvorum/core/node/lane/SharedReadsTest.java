@@ -8,9 +8,8 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
-import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
-import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.LinkedHashMap;
@@ -100,13 +99,7 @@ class SharedReadsTest implements LaneLoop.Shell {
     }
 
     private static ClientRequest read(String key, int replicas) {
-        return new ClientRequest(
-                new Key(0, key.getBytes(UTF_8)),
-                new Operation.Read(),
-                new Levels(replicas, 2, Durability.FSYNC, 1),
-                null,
-                0,
-                2_000);
+        return SampleRequests.of(new Key(0, key.getBytes(UTF_8)), new Operation.Read(), replicas, 2);
     }
 
     private static ClientReply value(long atMs) {

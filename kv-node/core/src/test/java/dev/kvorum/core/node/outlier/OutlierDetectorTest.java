@@ -9,10 +9,8 @@ import dev.kvorum.core.lane.ReplicationInput.SpeedChanged;
 import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.node.outlier.OutlierEffect.Send;
 import dev.kvorum.core.node.outlier.Slowness.Stage;
-import dev.kvorum.core.ring.Bootstrap;
-import dev.kvorum.core.ring.BucketSettings;
-import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Fleet;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
 import dev.kvorum.core.ring.RingNode;
@@ -176,18 +174,8 @@ class OutlierDetectorTest {
     }
 
     private void begin(int featureLevel) {
-        BucketSettings bucket = BucketSettings.named(Bootstrap.DEFAULT_BUCKET);
-        AuthorityState first = Rules.found(new Bootstrap(
-                "test",
-                1,
-                8,
-                3,
-                bucket.read(),
-                bucket.write(),
-                Durability.FSYNC,
-                NODES,
-                List.of(NODES.getFirst().id()),
-                List.of(bucket)));
+        AuthorityState first = Rules.found(
+                Fleet.document("test", 8, 3, NODES, List.of(NODES.getFirst().id())));
         step(new OutlierInput.RingChanged(first.ring(), first.rows(), featureLevel));
         pass(30_000);
     }

@@ -34,7 +34,7 @@ class SearchPropertyTest {
                     .map(number -> Answer.bulk("place" + number))
                     .toList();
             String shape = isCircle ? "BYRADIUS " + kilometres : "BYBOX " + 2 * kilometres + " 600";
-            assertThat(call("GEOSEARCH g FROMLONLAT " + centre.longitude() + " " + centre.latitude() + " " + shape
+            assertThat(redis.ask("GEOSEARCH g FROMLONLAT " + centre.longitude() + " " + centre.latitude() + " " + shape
                             + " km ASC"))
                     .isEqualTo(Answer.array(within));
         }
@@ -43,19 +43,19 @@ class SearchPropertyTest {
     @Test
     void aSmallAreaOrAnyFewMembersLoadFewOfManyPages() {
         fill(20_000);
-        assertThat(((Answer.Array) call("GEORADIUS_RO g 0 0 30000 km")).elements())
+        assertThat(((Answer.Array) redis.ask("GEORADIUS_RO g 0 0 30000 km")).elements())
                 .hasSize(20_000);
         assertThat(redis.loads).isGreaterThan(100);
         assertThat(List.of("GEORADIUS_RO g 10 50 300 km ASC", "GEORADIUS_RO g 0 0 30000 km COUNT 5 ANY"))
                 .allSatisfy(command -> {
-                    assertThat(((Answer.Array) call(command)).elements()).isNotEmpty();
+                    assertThat(((Answer.Array) redis.ask(command)).elements()).isNotEmpty();
                     assertThat(redis.loads).isLessThan(16);
                 });
     }
 
     @Test
     void inResp3PositionsAreDoublesAndDistancesAreStrings() {
-        call("GEOADD g 13.361389 38.115556 Palermo");
+        redis.ask("GEOADD g 13.361389 38.115556 Palermo");
         Words search = Words.of("GEORADIUS", "g", "15", "37", "200", "km", "WITHDIST", "WITHCOORD");
         Answer position = Answer.array(Answer.real(13.361389338970184), Answer.real(38.1155563954963));
         assertThat(redis.call(new Words(search.all(), 3)))
@@ -64,10 +64,10 @@ class SearchPropertyTest {
 
     @Test
     void scoresThatAreNoGeohashesStillHaveAPosition() {
-        call("ZADD g -inf a inf b -1 c 0.5 d 1e300 e");
+        redis.ask("ZADD g -inf a inf b -1 c 0.5 d 1e300 e");
         assertThat(List.of(
                         "GEOPOS g a b c d e", "GEOHASH g a b c d e", "GEODIST g a b", "GEORADIUSBYMEMBER g b 1e-320 m"))
-                .allSatisfy(command -> assertThat(call(command)).isNotInstanceOf(Answer.Failure.class));
+                .allSatisfy(command -> assertThat(redis.ask(command)).isNotInstanceOf(Answer.Failure.class));
     }
 
     private void fill(int count) {
@@ -78,15 +78,11 @@ class SearchPropertyTest {
                 command.append(" " + place.longitude() + " " + place.latitude() + " place" + places.size());
                 places.add(GeoPoint.ofScore(place.score()));
             }
-            assertThat(call(command.toString())).isEqualTo(Answer.integer(1_000));
+            assertThat(redis.ask(command.toString())).isEqualTo(Answer.integer(1_000));
         }
     }
 
     private GeoPoint anywhere() {
         return new GeoPoint(luck.nextDouble(-180, 180), luck.nextDouble(-70, 70));
-    }
-
-    private Answer call(String line) {
-        return redis.call(line.split(" ", -1));
     }
 }

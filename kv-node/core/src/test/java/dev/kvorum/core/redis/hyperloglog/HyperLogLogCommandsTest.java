@@ -52,7 +52,7 @@ class HyperLogLogCommandsTest {
             damaged[luck.nextInt(damaged.length)] = (byte) luck.nextInt();
             for (String command : List.of("PFCOUNT h", "PFADD h x y z", "PFMERGE other h", "PFDEBUG TODENSE h")) {
                 set(damaged);
-                if (redis.call(command.split(" ", -1)) instanceof Answer.Failure(String line)) {
+                if (redis.ask(command) instanceof Answer.Failure(String line)) {
                     assertThat(line).matches("WRONGTYPE Key is not a valid .*|INVALIDOBJ .*");
                     assertThat(string()).isEqualTo(damaged);
                 }
@@ -75,8 +75,7 @@ class HyperLogLogCommandsTest {
         assertThat(add(redis, 0, 5)).isEqualTo(Answer.ONE);
         assertThat(add(redis, 0, 5)).isEqualTo(Answer.ZERO);
         assertThat(List.of("PFCOUNT h", "PFMERGE h", "PFDEBUG DECODE h"))
-                .allSatisfy(line ->
-                        assertThat(redis.call(line.split(" ", -1)).toString()).contains("NOPERM"));
+                .allSatisfy(line -> assertThat(redis.ask(line).toString()).contains("NOPERM"));
     }
 
     private static Answer add(MemoryRedis to, int from, int end) {
