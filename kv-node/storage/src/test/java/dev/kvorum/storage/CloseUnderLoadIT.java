@@ -1,5 +1,7 @@
 package dev.kvorum.storage;
 
+import static dev.kvorum.storage.Volume.key;
+import static dev.kvorum.storage.Volume.slot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.Durability;
@@ -11,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,12 +42,19 @@ class CloseUnderLoadIT extends OnVolume {
         RecordedAnswers answers = new RecordedAnswers();
         List<Thread> threads = new ArrayList<>();
         for (int at = 0; at < 3; at++) {
-            threads.add(Thread.ofPlatform().start(() -> lookUp(storage, operations)));
-            threads.add(Thread.ofPlatform().start(() -> read(storage, operations)));
+            threads.add(repeat(operations, new Read.Closed(), n -> storage.get(slot(n), 1, key(n))));
+            threads.add(repeat(operations, new Read.Closed(), n -> storage.getBlocking(slot(n), 1, key(n))));
         }
-        threads.add(Thread.ofPlatform().start(() -> scan(storage, operations)));
-        threads.add(Thread.ofPlatform().start(() -> watch(storage, operations)));
-        threads.add(Thread.ofPlatform().start(() -> write(storage, operations, answers)));
+        threads.add(
+                repeat(operations, new Scan.Closed(), _ -> storage.scan(0, StoredKey.SLOTS, Optional.empty(), PAGE)));
+        threads.add(repeat(operations, new Count.Closed(), _ -> {
+            storage.metrics();
+            return storage.count(0, 1_000);
+        }));
+        threads.add(repeat(
+                operations,
+                Submitted.CLOSED,
+                n -> storage.submit(new WriteOp(Volume.put(n), Durability.OS, n, answers))));
         while (operations.get() < 3_000) {
             Thread.onSpinWait();
         }
@@ -57,44 +67,13 @@ class CloseUnderLoadIT extends OnVolume {
         assertThat(answers.failed()).isEmpty();
     }
 
-    private static void lookUp(NodeStorage storage, AtomicLong operations) {
-        Read last = new Read.Absent();
-        while (!last.equals(new Read.Closed())) {
-            long number = operations.incrementAndGet() % OBJECTS;
-            last = storage.get(Volume.slot(number), 1, Volume.key(number));
-        }
-    }
-
-    private static void read(NodeStorage storage, AtomicLong operations) {
-        Read last = new Read.Absent();
-        while (!last.equals(new Read.Closed())) {
-            long number = operations.incrementAndGet() % OBJECTS;
-            last = storage.getBlocking(Volume.slot(number), 1, Volume.key(number));
-        }
-    }
-
-    private static void scan(NodeStorage storage, AtomicLong operations) {
-        Scan last = new Scan.Page(List.of(), null);
-        while (!last.equals(new Scan.Closed())) {
-            operations.incrementAndGet();
-            last = storage.scan(0, StoredKey.SLOTS, Optional.empty(), PAGE);
-        }
-    }
-
-    private static void watch(NodeStorage storage, AtomicLong operations) {
-        Count last = new Count.Counted(0);
-        while (!last.equals(new Count.Closed())) {
-            operations.incrementAndGet();
-            storage.metrics();
-            last = storage.count(0, 1_000);
-        }
-    }
-
-    private static void write(NodeStorage storage, AtomicLong operations, RecordedAnswers answers) {
-        Submitted last = Submitted.ACCEPTED;
-        while (last != Submitted.CLOSED) {
-            long number = operations.incrementAndGet() % OBJECTS;
-            last = storage.submit(new WriteOp(Volume.put(number), Durability.OS, number, answers));
-        }
+    /** Starts a thread that repeats the operation, on one object after another, until it answers {@code closed}. */
+    private static <T> Thread repeat(AtomicLong operations, T closed, LongFunction<T> operation) {
+        return Thread.ofPlatform().start(() -> {
+            T last;
+            do {
+                last = operation.apply(operations.incrementAndGet() % OBJECTS);
+            } while (!last.equals(closed));
+        });
     }
 }

@@ -61,10 +61,7 @@ class FormatIT extends OnVolume {
     private void assertRefused(String why) throws IOException {
         Path store = volume.dataDir().resolve(StoreFiles.STORE);
         SortedMap<String, Long> before = Tree.checksums(store);
-        assertThat(volume.recover())
-                .isInstanceOfSatisfying(
-                        Recovery.Refused.class,
-                        refused -> assertThat(refused.why()).contains("a newer release", why));
+        Volume.assertRefused(volume.recover(), "a newer release", why);
         assertThat(Tree.checksums(store)).isEqualTo(before);
     }
 

@@ -146,21 +146,16 @@ class NodeStorageIT {
         StorageConfig config = volume.config();
         StorageConfig renamed =
                 new StorageConfig(config.dataDir(), "zone-b-7", config.memory(), config.reserve(), config.pageCache());
-        assertThat(NodeStorage.open(renamed))
-                .isInstanceOfSatisfying(
-                        Recovery.Refused.class,
-                        refused -> assertThat(refused.why())
-                                .contains(
-                                        "zone-a-0", "zone-b-7", volume.dataDir().toString()));
+        Volume.assertRefused(
+                NodeStorage.open(renamed),
+                "zone-a-0",
+                "zone-b-7",
+                volume.dataDir().toString());
     }
 
     @Test
     void aDirectoryInUseIsRefusedInASentenceAndFreeAfterClose() {
-        assertThat(volume.recover())
-                .isInstanceOfSatisfying(
-                        Recovery.Refused.class,
-                        refused -> assertThat(refused.why())
-                                .contains(volume.dataDir().toString(), "in use"));
+        Volume.assertRefused(volume.recover(), volume.dataDir().toString(), "in use");
         storage.close();
         volume.open().close();
     }
@@ -169,10 +164,7 @@ class NodeStorageIT {
     void aDirectoryOfSomethingElseIsRefused(@TempDir Path other) throws IOException {
         Files.writeString(other.resolve("pg_hba.conf"), "");
         StorageConfig config = StorageConfig.of(other, "n");
-        assertThat(NodeStorage.open(config))
-                .isInstanceOfSatisfying(
-                        Recovery.Refused.class,
-                        refused -> assertThat(refused.why()).contains("pg_hba.conf"));
+        Volume.assertRefused(NodeStorage.open(config), "pg_hba.conf");
     }
 
     @Test

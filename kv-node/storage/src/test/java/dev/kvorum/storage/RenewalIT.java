@@ -154,11 +154,7 @@ class RenewalIT {
     void aVerdictThatIsNoLongerTrueIsRefused() {
         Recovery verdict = volume.recover();
         Volume.storage(volume.renew(verdict)).close();
-        assertThat(volume.renew(verdict))
-                .isInstanceOfSatisfying(
-                        Recovery.Refused.class,
-                        refused -> assertThat(refused.why())
-                                .contains(volume.dataDir().toString(), "restart the node"));
+        Volume.assertRefused(volume.renew(verdict), volume.dataDir().toString(), "restart the node");
         try (NodeStorage storage = volume.open()) {
             assertThat(storage.start().boot()).isEqualTo(2);
         }

@@ -60,12 +60,8 @@ final class Volume {
     }
 
     private PageCache pageCache(Path dataDir) {
-        try {
-            long mount = Long.parseLong(Files.readString(directory.resolve("mount")));
-            return new PageCache(BootId.read(directory.resolve("boot_id")), mount);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        long mount = Long.parseLong(unchecked(() -> Files.readString(directory.resolve("mount"))));
+        return new PageCache(BootId.read(directory.resolve("boot_id")), mount);
     }
 
     void restartKernel() {
@@ -106,12 +102,7 @@ final class Volume {
     }
 
     private void show(String what, String value) {
-        try {
-            Files.createDirectories(directory);
-            Files.writeString(directory.resolve(what), value);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        unchecked(() -> Files.writeString(Files.createDirectories(directory).resolve(what), value));
     }
 
     Path directory() {
@@ -123,20 +114,12 @@ final class Volume {
     }
 
     Recovery recover() {
-        try {
-            return NodeStorage.open(config());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return unchecked(() -> NodeStorage.open(config()));
     }
 
     /** Opens the volume, and simulates a crash right after the given step. */
     Recovery recoverUntil(Passage.Step last) {
-        try {
-            return new Opening(config(), cutOffAfter(last)).open();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        return unchecked(() -> new Opening(config(), cutOffAfter(last)).open());
     }
 
     /** Replaces a store that has lost data by an empty one. */
@@ -149,8 +132,16 @@ final class Volume {
     }
 
     private static Recovery renewBy(Opening opening, Recovery verdict) {
+        return unchecked(() -> opening.openAnew((Recovery.Amnesia) verdict));
+    }
+
+    private interface Io<T> {
+        T run() throws IOException;
+    }
+
+    private static <T> T unchecked(Io<T> io) {
         try {
-            return opening.openAnew((Recovery.Amnesia) verdict);
+            return io.run();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -215,6 +206,11 @@ final class Volume {
             case Recovery.Refused refused -> throw new AssertionError(refused);
             case Recovery.Unavailable unavailable -> throw new AssertionError(unavailable);
         };
+    }
+
+    static void assertRefused(Recovery verdict, String... words) {
+        assertThat(verdict).isInstanceOf(Recovery.Refused.class);
+        assertThat(((Recovery.Refused) verdict).why()).contains(words);
     }
 
     static byte[] key(long number) {

@@ -14,9 +14,10 @@ import org.junit.jupiter.api.Test;
 
 class GateTest {
 
+    private final Gate gate = new Gate();
+
     @Test
     void nobodyEntersOnceItIsClosed() {
-        Gate gate = new Gate();
         assertThat(gate.enter()).isTrue();
         gate.exit();
         gate.close();
@@ -25,7 +26,6 @@ class GateTest {
 
     @Test
     void aPauseHoldsOperationsBackUntilItEnds() throws Exception {
-        Gate gate = new Gate();
         assertThat(gate.pause(Duration.ZERO)).isTrue();
         var entering = new FutureTask<>(gate::enter);
         Thread.ofPlatform().start(entering).join(20);
@@ -37,7 +37,6 @@ class GateTest {
 
     @Test
     void aPauseGivesUpIfSomebodyStaysInside() {
-        Gate gate = new Gate();
         assertThat(gate.enter()).isTrue();
         assertThat(gate.pause(Duration.ofMillis(1))).isFalse();
         assertThat(gate.tryEnter()).isTrue();
@@ -45,7 +44,6 @@ class GateTest {
 
     @Test
     void closingWaitsForWhoeverIsInside() throws Exception {
-        Gate gate = new Gate();
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch leave = new CountDownLatch(1);
         Thread inside = Thread.ofPlatform().start(() -> {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.storage.commit.Change;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -70,24 +72,14 @@ class WitnessesTest {
         List<Thread> loops = IntStream.range(0, 3)
                 .mapToObj(loop -> Thread.ofPlatform().start(() -> raise(loop)))
                 .toList();
-        long kept = 0;
+        List<Long> kept = new ArrayList<>();
         for (Thread loop : loops) {
-            kept = Math.max(
-                    kept,
-                    kept(witnesses.changes()).stream()
-                            .mapToLong(Long::longValue)
-                            .max()
-                            .orElse(0));
+            kept.addAll(kept(witnesses.changes()));
             loop.join();
         }
-        kept = Math.max(
-                kept,
-                kept(witnesses.changes()).stream()
-                        .mapToLong(Long::longValue)
-                        .max()
-                        .orElse(0));
+        kept.addAll(kept(witnesses.changes()));
         assertThat(witnesses.highest(ONE)).isEqualTo(300_002);
-        assertThat(kept).isEqualTo(300_002);
+        assertThat(Collections.max(kept)).isEqualTo(300_002);
     }
 
     @Test
