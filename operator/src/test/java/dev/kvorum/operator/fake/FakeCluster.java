@@ -376,6 +376,10 @@ public final class FakeCluster implements Api, ClusterView {
         replace(key(object), Stored.jsonOf(object));
     }
 
+    public <T extends HasMetadata> void editAll(Class<T> type, Consumer<T> change) {
+        all(type).toList().forEach(object -> edit(type, object.getMetadata().getName(), change));
+    }
+
     public void delete(Class<? extends HasMetadata> type, String name) {
         drop(key(type, name));
     }

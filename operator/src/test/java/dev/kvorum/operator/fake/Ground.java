@@ -44,6 +44,7 @@ import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
@@ -64,6 +65,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -289,6 +291,14 @@ public final class Ground {
         api.edit(StatefulSet.class, set, live -> change.accept(live.getSpec().getTemplate()));
     }
 
+    public void editService(Consumer<Service> change) {
+        api.edit(Service.class, "demo-kv", change);
+    }
+
+    public void beginDeletion(Class<? extends HasMetadata> type, String name) {
+        api.edit(type, name, live -> live.getMetadata().setDeletionTimestamp(now.toString()));
+    }
+
     public void editClaim(String pod, Consumer<PersistentVolumeClaim> change) {
         api.edit(PersistentVolumeClaim.class, "data-" + pod, change);
     }
@@ -372,6 +382,11 @@ public final class Ground {
 
     public Calls calls() {
         return calls;
+    }
+
+    /** Lets this many calls pass, and fails the next before it takes effect. */
+    public void failCall(int after, Supplier<? extends RuntimeException> failure) {
+        plan(new Trouble(calls.count() + after, Calls.Moment.BEFORE, failure));
     }
 
     public void plan(Trouble trouble) {

@@ -24,9 +24,10 @@ class AdoptionTest {
             zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
             """;
 
+    private Ground ground = Ground.of(THREE).runUntilIdle();
+
     @Test
     void clusterMadeAgainOverKeptVolumesFindsItsRing() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
         var documents = ground.nodes.accepted();
 
         ground.deleteCluster();
@@ -40,8 +41,6 @@ class AdoptionTest {
 
     @Test
     void clusterMadeAgainWithAnotherSizeStartsTheNodesOfItsRing() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
-
         ground.deleteCluster();
         ground.ask("uid-second", THREE.replace("replicas: 3", "replicas: 6"));
         ground.runOnce();
@@ -53,7 +52,6 @@ class AdoptionTest {
 
     @Test
     void clusterMadeAgainStartsJoinedNodesButNoRetiredOnes() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
         ground.change("replicas: 6");
         ground.runUntilIdle().change("replicas: 4");
         ground.runUntilIdle().deleteCluster();
@@ -68,7 +66,6 @@ class AdoptionTest {
 
     @Test
     void emptyVolumeAmongOldNodesGetsTheBootstrapDocument() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
         int sent = ground.nodes.sent();
         ground.nodes.beOld();
 
@@ -79,8 +76,6 @@ class AdoptionTest {
 
     @Test
     void lostStatusIsRebuilt() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
-
         ground.api.edit(KVCluster.class, "demo", cluster -> cluster.setStatus(null));
         ground.runUntilIdle();
 
@@ -90,16 +85,12 @@ class AdoptionTest {
 
     @Test
     void lostMemoryOfEverythingButTheNodesIsRebuilt() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
         int sent = ground.nodes.sent();
 
         ground.api.edit(KVCluster.class, "demo", cluster -> cluster.setStatus(null));
         ground.api.edit(ConfigMap.class, "demo-config", map -> map.getData().clear());
-        ground.claims()
-                .forEach(claim -> ground.api.edit(
-                        PersistentVolumeClaim.class,
-                        claim.getMetadata().getName(),
-                        live -> live.getMetadata().setAnnotations(null)));
+        ground.api.editAll(
+                PersistentVolumeClaim.class, live -> live.getMetadata().setAnnotations(null));
         ground.runUntilIdle();
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
@@ -111,7 +102,7 @@ class AdoptionTest {
 
     @Test
     void volumesOfDifferentClustersStopEverything() {
-        Ground ground = Ground.of(THREE);
+        ground = Ground.of(THREE);
         ground.runOnce();
         ground.runOnce();
         BootstrapDocument other = document("uid-other", "demo-zone-a-0");
@@ -133,8 +124,6 @@ class AdoptionTest {
 
     @Test
     void emptyVolumeInAFoundedRingIsToldItsPlace() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
-
         ground.nodes.empty(ground.claimUid("demo-zone-b-0"));
         ground.runUntilIdle();
 
@@ -143,8 +132,6 @@ class AdoptionTest {
 
     @Test
     void ringIsNotFoundedAgainOverVolumesThatAllCameBackEmpty() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
-
         Stream.of("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0")
                 .forEach(pod -> ground.nodes.empty(ground.claimUid(pod)));
         ground.runUntilIdle();
@@ -155,8 +142,6 @@ class AdoptionTest {
 
     @Test
     void fencedNodeIsNamedWithItsReason() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
-
         ground.nodes.fence(ground.claimUid("demo-zone-c-0"), "000017.sst is damaged");
         ground.runUntilIdle();
 
@@ -165,7 +150,6 @@ class AdoptionTest {
 
     @Test
     void keptVolumesWaitForAQuorumOfTheirVoters() {
-        Ground ground = Ground.of(THREE).runUntilIdle();
         ground.deleteCluster();
         ground.ask("uid-second", THREE);
         ground.nodes.stop(ground.address("demo-zone-a-0"));
@@ -178,7 +162,7 @@ class AdoptionTest {
 
     @Test
     void volumeLostBeforeAnyNodeAcceptedIsFoundedAnew() {
-        Ground ground = Ground.of(THREE);
+        ground = Ground.of(THREE);
         ground.runOnce();
         ground.runOnce();
         ground.nodes.empty(ground.claimUid("demo-zone-a-0"));

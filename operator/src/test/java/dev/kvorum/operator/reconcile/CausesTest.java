@@ -24,9 +24,10 @@ class CausesTest {
     private static final String QUOTA =
             "pods \"demo-zone-a-0\" is forbidden: failed quota: q: must specify limits.cpu for: kv-node";
 
+    private Ground ground = Ground.ofThree();
+
     @Test
     void quotaThatForbidsPodsIsNamed() {
-        Ground ground = Ground.ofThree();
         ground.refusePods(QUOTA);
         ground.runUntilIdle();
 
@@ -42,7 +43,6 @@ class CausesTest {
 
     @Test
     void nodeThatEndsAtEachStartIsWrongBeforeTheClusterEverServed() {
-        Ground ground = Ground.ofThree();
         ground.end("demo-zone-a-0");
         ground.runUntilIdle();
 
@@ -54,7 +54,7 @@ class CausesTest {
 
     @Test
     void readyNamesTheFaultOfAnInvalidSpecOnce() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         ground.apply("replaceAfter: soon");
 
         assertThat(ground.message(ConditionType.READY)).containsOnlyOnce("spec.replaceAfter");
@@ -68,7 +68,6 @@ class CausesTest {
             NoNodeInZone    | kubectl get nodes --show-labels     | 3 node(s) didn't match Pod's node affinity/selector
             """)
     void schedulersWordsLeadToWhatHelps(String reason, String remedy, String words) {
-        Ground ground = Ground.ofThree();
         ground.runOnce();
         ground.stopPods();
         ground.showUnscheduled("demo-zone-a-0", words, "2025-12-31T23:00:00Z");
@@ -81,7 +80,7 @@ class CausesTest {
 
     @Test
     void hostThatIsGoneWithItsVolumeIsNotCalledAnotherZone() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         ground.showUnscheduled("demo-zone-c-0", "volume node affinity conflict", "2025-12-31T23:00:00Z");
 
         ground.passOnce();
@@ -100,7 +99,7 @@ class CausesTest {
 
     @Test
     void zoneThatLeavesMayShareAHostWithItsSuccessor() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         ground.ring().hold();
         ground.apply("zones: [{name: zone-a}, {name: zone-b}, {name: zone-x}]");
         for (String pod : List.of("demo-zone-c-0", "demo-zone-x-0")) {
@@ -113,19 +112,14 @@ class CausesTest {
 
     @Test
     void twoZonesOnOneHostAreNoTwoZones() {
-        Ground ground = Ground.of("""
+        ground = Ground.of("""
                 replicas: 3
                 zones:
                 - {name: zone-a, nodeSelector: {disktype: ssd}}
                 - {name: zone-b, nodeSelector: {disktype: ssd}}
                 - {name: zone-c, nodeSelector: {disktype: ssd}}
                 """).runUntilIdle();
-        ground.api
-                .all(Pod.class)
-                .forEach(pod -> ground.api.edit(
-                        Pod.class,
-                        pod.getMetadata().getName(),
-                        live -> live.getSpec().setNodeName("host-1")));
+        ground.api.editAll(Pod.class, live -> live.getSpec().setNodeName("host-1"));
         ground.runUntilIdle();
 
         ground.assertCondition(
@@ -134,7 +128,7 @@ class CausesTest {
 
     @Test
     void otherDurabilityIsNotTakenForWhatRuns() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
 
         ground.apply("replication: {factor: 3, durability: os}");
 
@@ -144,7 +138,7 @@ class CausesTest {
     /** Objects without an owner remain when a KVCluster is deleted with {@code kubectl delete --cascade=orphan}. */
     @Test
     void objectsLeftByAnEarlierKVClusterOfThisNameAreTakenOver() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         List<String> pods = ground.podUids();
         Observer.OWNED.forEach(type -> ground.api.all(type).forEach(object -> orphan(ground, object)));
         ground.api.delete(KVCluster.class, "demo");
@@ -165,7 +159,6 @@ class CausesTest {
 
     @Test
     void conditionThatIsNotAsItShouldBeAlwaysSaysWhy() {
-        Ground ground = Ground.ofThree();
         for (int pass = 0; pass < 8; pass++) {
             ground.runOnce();
             assertThat(ground.status().conditions())
@@ -176,7 +169,7 @@ class CausesTest {
 
     @Test
     void availabilityIsUnknownWhileReadyPodsGiveTheOperatorNoAnswer() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         ground.api
                 .all(Pod.class)
                 .forEach(pod -> ground.nodes.stop(pod.getStatus().getPodIP()));
@@ -190,7 +183,6 @@ class CausesTest {
 
     @Test
     void aClusterThatNeverBecomesAvailableIsDegraded() {
-        Ground ground = Ground.ofThree();
         ground.keepPending("demo-zone-a-0");
         ground.runUntilIdle().runAfter(Duration.ofMinutes(4));
         assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
@@ -207,7 +199,7 @@ class CausesTest {
 
     @Test
     void aMistypedImageIsNotBlamedOnTheVolume() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         ground.breakImage("typo");
 
         ground.apply("image: typo");
@@ -220,7 +212,7 @@ class CausesTest {
     @ParameterizedTest
     @CsvSource({"CRASH", "PENDING"})
     void aPodThatFailsWithANewSpecIsNotBlamedOnTheVolume(Ground.PodFault fault) {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         ground.failOtherPods(fault);
 
         ground.apply("resources: {requests: {cpu: '900'}}");
@@ -230,7 +222,7 @@ class CausesTest {
 
     @Test
     void requestedRestartIsCalledSo() {
-        Ground ground = Ground.ofThree().runUntilIdle();
+        ground.runUntilIdle();
         ground.change("pod: {annotations: {kvorum.dev/restarted-at: now}}");
         ground.passOnce();
         assertThat(ground.message(ConditionType.PROGRESSING)).endsWith("a restart was requested");
@@ -239,7 +231,6 @@ class CausesTest {
     /** The API server lets nobody set the number back. */
     @Test
     void shardsThatAreTooFewToSplitLeaveTheClusterReady() {
-        Ground ground = Ground.ofThree();
         ground.change("shards: 4");
         ground.runUntilIdle().change("shards: 8");
         assertThat(ground.runUntilIdle().status().phase()).isEqualTo("Ready");
@@ -248,7 +239,6 @@ class CausesTest {
 
     @Test
     void aLastingNoticeDoesNotHideAnUnlistedBucketOrAFailedRequest() {
-        Ground ground = Ground.ofThree();
         ground.change("buckets: [{name: default}, {name: orders, write: all}]");
         ground.api.volumes.limitTo("1Ti");
         ground.runUntilIdle().updateOperator("kvorum/kv-node:9.9.9");
@@ -261,7 +251,6 @@ class CausesTest {
 
     @Test
     void beforeTheFirstLeaderNothingIsWrong() {
-        Ground ground = Ground.ofThree();
         ground.nodes.loseLeaders();
 
         ground.runUntilIdle();
@@ -272,7 +261,6 @@ class CausesTest {
 
     @Test
     void objectOfAnotherOwnerIsNotWrittenOver() {
-        Ground ground = Ground.ofThree();
         ground.api.put(new ServiceBuilder()
                 .withNewMetadata()
                 .withNamespace("default")

@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 /** Tests whole passes: how a cluster is created, and what its status and events say. */
 class ClusterLoopTest {
 
+    private Ground ground = Ground.ofThree().runUntilIdle();
+
     @Test
     void newClusterBecomesReady() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.AVAILABLE).reason()).isEqualTo("EveryShardServes");
         assertThat(ground.condition(ConditionType.PROGRESSING).status()).isEqualTo("False");
@@ -36,8 +36,6 @@ class ClusterLoopTest {
 
     @Test
     void everyConditionIsThereAndJudgesThePresentGeneration() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         assertThat(ground.status().conditions())
                 .extracting(Condition::type)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(ConditionType.values())
@@ -55,8 +53,6 @@ class ClusterLoopTest {
 
     @Test
     void whatWasDoneAndWhatChangedIsToldInEventsOfTheCluster() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         assertThat(ground.api
                         .all(Event.class)
                         .filter(event -> event.getMetadata().getName().startsWith("demo.")))
@@ -72,8 +68,6 @@ class ClusterLoopTest {
 
     @Test
     void claimsRememberWhoseDataTheyHold() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         assertThat(ground.api.all(PersistentVolumeClaim.class)).hasSize(3).allSatisfy(claim -> {
             assertThat(claim.getMetadata().getAnnotations()).containsEntry(ClusterRef.CLUSTER_ID, "uid-first");
             assertThat(claim.getMetadata().getAnnotations()).containsKey(ClusterRef.NODE_ID);
@@ -83,8 +77,6 @@ class ClusterLoopTest {
 
     @Test
     void claimsBelongToTheClusterExactlyWhileTheyAreToGoWithIt() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         ground.apply("storage: {whenDeleted: Delete}");
         assertThat(ground.api.all(PersistentVolumeClaim.class))
                 .flatExtracting(claim -> claim.getMetadata().getOwnerReferences())
@@ -106,7 +98,6 @@ class ClusterLoopTest {
      */
     @Test
     void budgetKeepsAllNodesButOneAndNeedsNoWritingWhenOneIsDown() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         PodDisruptionBudgetSpec budget = ground.budget();
         assertThat(budget.getMinAvailable()).isEqualTo(new IntOrString(2));
         assertThat(budget.getMaxUnavailable()).isNull();
@@ -127,8 +118,6 @@ class ClusterLoopTest {
 
     @Test
     void withoutAQuorumTheClusterIsNotAvailable() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         ground.nodes.stop(ground.address("demo-zone-a-0"));
         ground.nodes.stop(ground.address("demo-zone-b-0"));
         ground.runUntilIdle();
@@ -138,7 +127,7 @@ class ClusterLoopTest {
 
     @Test
     void clusterOfOneHasNoBudget() {
-        Ground ground = Ground.of("""
+        ground = Ground.of("""
                 replicas: 1
                 zones: [{name: zone-a}]
                 replication: {factor: 1}
@@ -150,7 +139,7 @@ class ClusterLoopTest {
 
     @Test
     void refusalOfTheApiServerIsToldAndRepeated() {
-        Ground ground = Ground.ofThree();
+        ground = Ground.ofThree();
         ground.plan(new Calls.Trouble(3, Calls.Moment.BEFORE, () -> FakeCluster.refused(403, "services is forbidden")));
 
         assertThat(ground.passOnce()).isFalse();

@@ -40,10 +40,11 @@ class RefusedSpecTest {
             pod: {labels: {app.kubernetes.io/name: shop}}
             """ + BAD_AFFINITY;
 
+    private Ground ground = Ground.ofThree().runUntilIdle();
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = BAD_CHANGES)
     void whatRunsIsRepairedAndOnlyTheChangeIsRefused(String change) {
-        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = ground.running();
 
         ground.apply(change);
@@ -60,7 +61,6 @@ class RefusedSpecTest {
 
     @Test
     void correctedSpecIsTakenUpAgain() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.apply("service: {type: NodePort}\nresources: {requests: {memory: much}}");
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getType()).isEqualTo("ClusterIP");
 
@@ -88,7 +88,6 @@ class RefusedSpecTest {
                 BAD_AFFINITY
             })
     void specThatBrokeNoRuleBeforeTheOperatorWasUpdatedStopsNoRepair(String change) {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.api.edit(ConfigMap.class, "demo-config", map -> map.getData().remove("accepted.json"));
         ground.change(change);
         ground.api.delete(Service.class, "demo-kv");
@@ -105,7 +104,6 @@ class RefusedSpecTest {
      */
     @Test
     void nothingIsMadeFromABadSpecOverKeptVolumes() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.deleteCluster();
 
         ground.ask("uid-second", "replicas: 1\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
@@ -117,7 +115,6 @@ class RefusedSpecTest {
 
     @Test
     void brokenNodeIsStillNamedBesideARefusedSpec() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.apply("resources: {requests: {memory: much}}");
 
         ground.end("demo-zone-a-0");
@@ -129,7 +126,7 @@ class RefusedSpecTest {
     @ParameterizedTest
     @ValueSource(strings = {BAD_AFFINITY, "resources: {requests: {memory: much}}", "zones: []"})
     void newClusterWithABadSpecIsToldSo(String field) {
-        Ground ground = Ground.of("replicas: 3\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
+        ground = Ground.of("replicas: 3\nzones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]\n");
 
         ground.apply(field);
 

@@ -110,9 +110,7 @@ class RepairTest {
         Map<String, String> selector =
                 ground.api.get(Service.class, "demo-kv").getSpec().getSelector();
 
-        ground.api.edit(
-                Service.class,
-                "demo-kv",
+        ground.editService(
                 service -> service.getSpec().setSelector(Map.of("team", "shop", ClusterRef.CLUSTER, "demo")));
         ground.runUntilIdle();
 
@@ -128,10 +126,7 @@ class RepairTest {
      */
     @Test
     void portThatWasMovedIsPutBack() {
-        ground.api.edit(
-                Service.class,
-                "demo-kv",
-                service -> service.getSpec().getPorts().getFirst().setPort(80));
+        ground.editService(service -> service.getSpec().getPorts().getFirst().setPort(80));
         ground.runUntilIdle();
 
         assertThat(ground.api.get(Service.class, "demo-kv").getSpec().getPorts())
@@ -143,10 +138,7 @@ class RepairTest {
     void whatOthersAddWhereTheServerMergesStays() {
         int calls = ground.calls().count();
 
-        ground.api.edit(
-                Service.class,
-                "demo-kv",
-                service -> service.getMetadata().getAnnotations().put("team", "shop"));
+        ground.editService(service -> service.getMetadata().getAnnotations().put("team", "shop"));
         ground.runUntilIdle();
 
         assertThat(ground.calls().count() - calls).isZero();

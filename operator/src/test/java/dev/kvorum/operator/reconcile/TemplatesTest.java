@@ -18,13 +18,14 @@ class TemplatesTest {
     private static final String NEXT = "kvorum/kv-node:0.2.0";
     private static final String TYPO = "kvorum/kv-node:typo";
 
+    private Ground ground = Ground.ofThree().runUntilIdle();
+
     /**
      * The kubelet sorts container statuses by name, so a service mesh's sidecar comes before the node's container. The
      * operator must not take a failing sidecar for a broken node and replace the pod.
      */
     @Test
     void failingContainerOfAMeshCostsNoServingNodeWhileAChangeWaits() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.change("image: " + NEXT);
         List<String> before = ground.podUids();
 
@@ -38,7 +39,7 @@ class TemplatesTest {
 
     @Test
     void correctedImageReachesANodeBesideAContainerThatRuns() {
-        Ground ground = Ground.of("""
+        ground = Ground.of("""
                 replicas: 3
                 image: kvorum/kv-node:typo
                 zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
@@ -54,7 +55,6 @@ class TemplatesTest {
 
     @Test
     void nodesThatAllFailAtOnceTryAChangeInOneZone() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = ground.podUids();
 
         ground.end(ALL);
@@ -74,7 +74,6 @@ class TemplatesTest {
      */
     @Test
     void podsThatAreAllMadeAnewAreMadeAsTheyRanThoughAChangeWaits() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.end("demo-zone-a-0");
         ground.apply("image: " + NEXT);
 
@@ -89,7 +88,6 @@ class TemplatesTest {
 
     @Test
     void overKeptVolumesACorrectedImageIsTriedInOneZoneFirst() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.deleteCluster();
         ground.breakImage(TYPO);
         ground.breakImage("kvorum/kv-node:typo-too");
@@ -111,7 +109,6 @@ class TemplatesTest {
      */
     @Test
     void settingsThatOneZoneTriesAreNotThoseOfTheOthers() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.deleteCluster();
         ground.breakImage(TYPO);
         ground.ask("uid-second", Ground.spec(3, TYPO));
@@ -130,7 +127,7 @@ class TemplatesTest {
      */
     @Test
     void passOnAnOldCacheLeavesThePodAloneThatHasTheNameByNow() {
-        Ground ground = Ground.of(Ground.spec(3, TYPO));
+        ground = Ground.of(Ground.spec(3, TYPO));
         ground.breakImage(TYPO);
         ground.runUntilIdle();
         ground.change("image: " + PRESENT);

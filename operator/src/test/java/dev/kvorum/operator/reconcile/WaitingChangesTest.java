@@ -16,9 +16,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests spec changes that this release cannot carry out: the cluster stays as it is, and a condition says so. */
 class WaitingChangesTest {
 
+    private Ground ground = Ground.ofThree().runUntilIdle();
+
     @Test
     void oldNodesKeepTheirNumber() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.beOld();
         List<String> before = running(ground);
 
@@ -34,7 +35,6 @@ class WaitingChangesTest {
 
     @Test
     void oldNodesKeepTheirZones() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.nodes.beOld();
         List<String> before = running(ground);
 
@@ -46,7 +46,7 @@ class WaitingChangesTest {
 
     @Test
     void sizeMayChangeUntilThereIsData() {
-        Ground ground = Ground.ofThree();
+        ground = Ground.ofThree();
         ground.passOnce();
 
         ground.apply("replicas: 6");
@@ -56,8 +56,6 @@ class WaitingChangesTest {
 
     @Test
     void writeLevelThatRisesWaits() {
-        Ground ground = Ground.ofThree().runUntilIdle();
-
         ground.apply("buckets: [{name: default, read: one, write: all}]");
 
         ground.assertCondition(
@@ -69,7 +67,6 @@ class WaitingChangesTest {
     @ParameterizedTest
     @ValueSource(strings = {"replication: {factor: 3, durability: os}"})
     void whatThisReleaseCannotChangeStays(String change) {
-        Ground ground = Ground.ofThree().runUntilIdle();
         List<String> before = running(ground);
 
         ground.apply(change);
@@ -81,7 +78,7 @@ class WaitingChangesTest {
 
     @Test
     void correctedImageTakesEffectWhileNothingRuns() {
-        Ground ground = Ground.of("""
+        ground = Ground.of("""
                 replicas: 3
                 image: kvorum/kv-node:typo
                 zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
@@ -97,7 +94,6 @@ class WaitingChangesTest {
 
     @Test
     void pausedOperatorLooksOn() {
-        Ground ground = Ground.ofThree().runUntilIdle();
         ground.apply("paused: true");
 
         ground.api.delete(Service.class, "demo-kv");
@@ -111,7 +107,7 @@ class WaitingChangesTest {
 
     @Test
     void specThatOnlyAnOldDefinitionLetsThroughIsNotActedOn() {
-        Ground ground = Ground.of("""
+        ground = Ground.of("""
                 replicas: 2
                 zones: [{name: zone-a}, {name: zone-b}]
                 """).runUntilIdle();

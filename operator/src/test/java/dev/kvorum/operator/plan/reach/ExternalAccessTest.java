@@ -97,11 +97,7 @@ class ExternalAccessTest {
     @Test
     void doorsOpenOnlyOnceTheBalancerIsGone() throws CertificateParsingException {
         ground.apply(CLOSED + NAMED);
-        ground.api.edit(
-                Service.class,
-                SERVICE,
-                service ->
-                        service.getMetadata().setDeletionTimestamp(ground.now().toString()));
+        ground.beginDeletion(Service.class, SERVICE);
         ground.apply("security: null\nexternal: null");
         assertThat(ground.keys().policy().text()).endsWith("tls: Required, anonymous: false}\n");
 

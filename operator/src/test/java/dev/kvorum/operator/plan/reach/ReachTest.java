@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.operator.desired.monitor.ServiceMonitor;
-import dev.kvorum.operator.fake.Calls;
 import dev.kvorum.operator.fake.FakeCluster;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
@@ -69,10 +68,7 @@ class ReachTest {
     void refusedServiceHoldsUpNoRepair() {
         ground.api.delete(Service.class, "demo-kv");
         ground.api.delete(StatefulSet.class, "demo-zone-a");
-        ground.plan(new Calls.Trouble(
-                ground.calls().count(),
-                Calls.Moment.BEFORE,
-                () -> FakeCluster.refused(422, "port is already allocated")));
+        ground.failCall(0, () -> FakeCluster.refused(422, "port is already allocated"));
         assertThat(ground.passOnce()).isFalse();
         assertThat(ground.message(ConditionType.DEGRADED)).contains("Service demo-kv", "already allocated");
         assertThat(ground.api.has(StatefulSet.class, "demo-zone-a")).isTrue();

@@ -90,10 +90,7 @@ class HostsTest {
 
     @Test
     void podOfASilentHostIsNotCalledStopping() {
-        ground.api.edit(
-                Pod.class,
-                POD,
-                pod -> pod.getMetadata().setDeletionTimestamp(ground.now().toString()));
+        ground.beginDeletion(Pod.class, POD);
         show("{type: Ready, status: 'False'}, {type: ContainersReady, status: 'True'}");
         assertThat(degraded()).contains("its host is not ready").doesNotContain("stopping");
     }

@@ -3,7 +3,6 @@ package dev.kvorum.operator.plan.replace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.desired.ClusterRef;
-import dev.kvorum.operator.fake.Calls;
 import dev.kvorum.operator.fake.FakeHosts;
 import dev.kvorum.operator.fake.FakeRing;
 import dev.kvorum.operator.fake.Ground;
@@ -277,10 +276,7 @@ class ReplacementTest {
     void nothingIsDeletedUnlessTheAuthorityAgrees() {
         ground.giveUp(POD);
         for (int status : List.of(0, 400, 409, 503)) {
-            ground.plan(new Calls.Trouble(
-                    ground.calls().count() + 1,
-                    Calls.Moment.BEFORE,
-                    () -> new NodeAdminException("no " + status, status)));
+            ground.failCall(1, () -> new NodeAdminException("no " + status, status));
             ground.passOnce();
 
             assertKept();
