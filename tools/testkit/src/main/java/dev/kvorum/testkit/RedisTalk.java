@@ -94,6 +94,15 @@ public final class RedisTalk implements AutoCloseable {
         return socket;
     }
 
+    /** Whether the port accepts a TCP connection in time. Sends nothing. */
+    public static boolean isListening(String host, int port, Duration timeout) {
+        try (var _ = connect(host, port, timeout)) {
+            return true;
+        } catch (IOException refused) {
+            return false;
+        }
+    }
+
     public static byte[][] words(String... words) {
         return Stream.of(words).map(word -> word.getBytes(ISO_8859_1)).toArray(byte[][]::new);
     }

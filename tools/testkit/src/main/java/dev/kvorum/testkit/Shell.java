@@ -38,6 +38,11 @@ public final class Shell {
         public String orFail() {
             return mustSucceed().both();
         }
+
+        /** Returns the standard output, and fails unless the command has succeeded. */
+        public String outOrFail() {
+            return mustSucceed().out();
+        }
     }
 
     private final ProcessBuilder builder;
