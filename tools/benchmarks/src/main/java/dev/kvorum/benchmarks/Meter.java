@@ -18,9 +18,8 @@ import java.util.regex.Pattern;
 final class Meter implements Gauge {
 
     /** The counters of the operating system at one moment. */
-    private record Usage(long nanos, long serverCpuMs, long clientCpuMs, long writtenBytes, Threads threads) {}
-
-    private record Threads(long compilersMs, long compactionsMs) {}
+    private record Usage(
+            long nanos, long serverCpuMs, long clientCpuMs, long writtenBytes, long compilersMs, long compactionsMs) {}
 
     private record LookUps(long hits, long misses) {}
 
@@ -66,7 +65,7 @@ final class Meter implements Gauge {
                 at[1].clientCpuMs - at[0].clientCpuMs,
                 known ? ProcessUsage.largestRssMib(servers.pids()) : -1,
                 known ? at[1].writtenBytes - at[0].writtenBytes : -1,
-                client instanceof ColdClient ? breakdown(at[0].threads, at[1].threads, before) : null);
+                client instanceof ColdClient ? breakdown(at[0], at[1], before) : null);
     }
 
     @Override
@@ -78,7 +77,7 @@ final class Meter implements Gauge {
         }
     }
 
-    private Breakdown breakdown(Threads atStart, Threads atEnd, LookUps before) {
+    private Breakdown breakdown(Usage atStart, Usage atEnd, LookUps before) {
         LookUps after = lookUps();
         double misses = (double) (after.misses - before.misses);
         return new Breakdown(
@@ -105,8 +104,7 @@ final class Meter implements Gauge {
                 ProcessUsage.cpuMs(servers.pids()),
                 ProcessUsage.cpuMs(List.of(ProcessHandle.current().pid())),
                 ProcessUsage.writtenBytes(servers.pids()),
-                new Threads(
-                        ProcessUsage.threadsCpuMs(servers.pids(), COMPILERS),
-                        ProcessUsage.threadsCpuMs(servers.pids(), COMPACTIONS)));
+                ProcessUsage.threadsCpuMs(servers.pids(), COMPILERS),
+                ProcessUsage.threadsCpuMs(servers.pids(), COMPACTIONS));
     }
 }

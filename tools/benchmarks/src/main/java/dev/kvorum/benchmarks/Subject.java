@@ -32,6 +32,7 @@ final class Subject {
     static final int LEAST_NODES = 3;
     static final int MAX_NODES = 30;
     static final int MAX_LOOPS = 64;
+    private static final int JEDIS_PIPELINE_DEPTH = 64;
 
     @Option(
             names = "--target",
@@ -301,8 +302,8 @@ final class Subject {
             case VALKEY -> clients.valkey(Integer.MAX_VALUE);
             case "etcd" -> clients.etcd(readLevel());
             case "cassandra" -> clients.cassandra(readLevel());
-            case "jedis" -> clients.jedis();
-            case "jedis-pipeline" -> clients.jedisPipeline();
+            case "jedis" -> clients.jedis(1);
+            case "jedis-pipeline" -> clients.jedis(JEDIS_PIPELINE_DEPTH);
             default -> clients.vertxRedis();
         };
     }

@@ -14,7 +14,9 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Fills a cluster, runs one scene after another under saturating load, and prints a row for each. */
@@ -118,21 +120,13 @@ public final class Scenes {
     }
 
     private void changeRing(int size) {
-        var progress = Copy.beginRingChange(cluster.admin(), size);
-        await(
-                "the ring change",
-                () -> progress.get().filter(Copy.Progress::isOver).isPresent());
+        awaitCopy("the ring change", Copy.beginRingChange(cluster.admin(), size));
     }
 
     private Interval rebuild() {
         int node = Copy.REBUILD.targets().getFirst();
         clients.avoid(node);
-        Interval during = clients.during(() -> {
-            var progress = Copy.REBUILD.begin(cluster);
-            await(
-                    "the rebuild",
-                    () -> progress.get().filter(Copy.Progress::isOver).isPresent());
-        });
+        Interval during = clients.during(() -> awaitCopy("the rebuild", Copy.REBUILD.begin(cluster)));
         cluster.awaitSteady(node);
         return during;
     }
@@ -149,6 +143,10 @@ public final class Scenes {
             clients.avoid(node);
             cluster.restart(node);
         }
+    }
+
+    private void awaitCopy(String what, Supplier<Optional<Copy.Progress>> progress) {
+        await(what, () -> progress.get().filter(Copy.Progress::isOver).isPresent());
     }
 
     private void await(String what, BooleanSupplier isOver) {

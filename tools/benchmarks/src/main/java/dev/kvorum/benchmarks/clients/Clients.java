@@ -78,18 +78,12 @@ public final class Clients {
         return new Library(resp::fill, senderOf(() -> VertxRedisStore.connect(vertx, servers)));
     }
 
-    public Client jedis() {
+    /** Each thread sends pipelines of {@code depth} requests, or single requests if that is 1. */
+    public Client jedis(int depth) {
         return new Library(
                 resp::fill,
                 (workload, recorder, random) ->
-                        Future.succeededFuture(List.of(JedisSender.threads(servers, workload, recorder, random))));
-    }
-
-    public Client jedisPipeline() {
-        return new Library(
-                resp::fill,
-                (workload, recorder, random) ->
-                        Future.succeededFuture(List.of(JedisSender.pipelines(servers, workload, recorder, random))));
+                        Future.succeededFuture(List.of(new JedisSender(servers, workload, recorder, random, depth))));
     }
 
     public Client etcd(ReadLevel read) {

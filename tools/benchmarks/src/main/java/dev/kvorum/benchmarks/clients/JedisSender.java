@@ -25,8 +25,6 @@ import redis.clients.jedis.RedisClusterClient;
  */
 final class JedisSender implements Sender {
 
-    private static final int PIPELINE_DEPTH = 64;
-
     private final RedisClusterClient jedis;
     private final Workload workload;
     private final Recorder recorder;
@@ -44,22 +42,12 @@ final class JedisSender implements Sender {
     private final AtomicInteger waiting = new AtomicInteger();
     private volatile boolean stopped;
 
-    private JedisSender(
-            List<SocketAddress> servers, Workload workload, Recorder recorder, SplittableRandom random, int depth) {
+    JedisSender(List<SocketAddress> servers, Workload workload, Recorder recorder, SplittableRandom random, int depth) {
         this.jedis = connect(servers, Math.ceilDiv(workload.outstanding(), depth));
         this.workload = workload;
         this.recorder = recorder;
         this.random = random;
         this.depth = depth;
-    }
-
-    static Sender threads(List<SocketAddress> servers, Workload workload, Recorder recorder, SplittableRandom random) {
-        return new JedisSender(servers, workload, recorder, random, 1);
-    }
-
-    static Sender pipelines(
-            List<SocketAddress> servers, Workload workload, Recorder recorder, SplittableRandom random) {
-        return new JedisSender(servers, workload, recorder, random, PIPELINE_DEPTH);
     }
 
     private static RedisClusterClient connect(List<SocketAddress> servers, int connections) {

@@ -14,8 +14,10 @@ import java.util.SplittableRandom;
  * The mode {@code ./kvorum bench --overload}, which measures how servers behave under too many writes. It first finds
  * their peak rate with closed loops. Then it sends at three fixed rates in turn: half of the peak, a multiple of the
  * peak, and half again to see them recover.
+ *
+ * @param batch how many keys each command writes
  */
-public final class Overload {
+public record Overload(Servers servers, Workload workload, int batch) {
 
     private static final int CONNECTIONS_PER_SERVER = 2_000;
     private static final int ROW_SECONDS = 5;
@@ -25,19 +27,6 @@ public final class Overload {
 
     /** The peak rate is the best of several runs, one with each of these numbers of keys in flight. */
     private static final List<Integer> WIDTHS = List.of(256, 1_024, 4_096);
-
-    private final Servers servers;
-    private final Workload workload;
-    private final int batch;
-
-    /**
-     * @param batch how many keys each command writes
-     */
-    public Overload(Servers servers, Workload workload, int batch) {
-        this.servers = servers;
-        this.workload = workload;
-        this.batch = batch;
-    }
 
     /**
      * Runs all phases of the overload test and prints their results. Returns whether the intended load was sent, and

@@ -24,13 +24,7 @@ public final class CassandraCluster {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final String NEEDS_17 = "Cassandra 5 needs Java 17; name its bin/java with --cassandra-java";
 
-    private final OwnProcesses processes;
-    private final String java;
-
-    private CassandraCluster(OwnProcesses processes, String java) {
-        this.processes = processes;
-        this.java = java;
-    }
+    private CassandraCluster() {}
 
     /**
      * Starts the cluster, and returns when every node accepts clients.
@@ -42,7 +36,7 @@ public final class CassandraCluster {
         String program = java == null ? OwnProcesses.program("java", NEEDS_17) : java.toString();
         return OwnProcesses.startAll("cassandra", processes -> {
             try {
-                new CassandraCluster(processes, program).startNodes(home);
+                startNodes(processes, program, home);
             } catch (IOException failed) {
                 throw new UncheckedIOException(failed);
             }
@@ -56,19 +50,20 @@ public final class CassandraCluster {
         }
     }
 
-    private void startNodes(Path home) throws IOException {
+    private static void startNodes(OwnProcesses processes, String java, Path home) throws IOException {
         requireJava17(java, processes.run(new ProcessBuilder(java, "-version")));
-        String classPath = resolve(home.resolve("tools/benchmarks/cassandra/pom.xml"));
+        String classPath = resolve(processes, home.resolve("tools/benchmarks/cassandra/pom.xml"));
         processes.killAtTheEnd();
         for (int node = 0; node < NODES; node++) {
-            processes.start(command(node, classPath), SocketAddress.inetSocketAddress(CQL_PORT, host(node)));
+            processes.start(
+                    command(processes, java, node, classPath), SocketAddress.inetSocketAddress(CQL_PORT, host(node)));
         }
         for (int node = 0; node < NODES; node++) {
             processes.awaitListening(node, PATIENCE);
         }
     }
 
-    private String resolve(Path pom) throws IOException {
+    private static String resolve(OwnProcesses processes, Path pom) throws IOException {
         System.err.println("Starting Cassandra (a minute or two; the first time Maven fetches its jars) …");
         Path file = processes.directory("maven").resolve("class-path");
         processes.run(new ProcessBuilder(
@@ -81,7 +76,8 @@ public final class CassandraCluster {
         return Files.readString(file).strip();
     }
 
-    private ProcessBuilder command(int node, String classPath) throws IOException {
+    private static ProcessBuilder command(OwnProcesses processes, String java, int node, String classPath)
+            throws IOException {
         Path directory = processes.directory("node-" + node);
         Path yaml = Files.writeString(directory.resolve("cassandra.yaml"), resource("cassandra.yaml") + place(node));
         Path options = Files.writeString(directory.resolve("options"), resource("cassandra.options"));

@@ -66,7 +66,7 @@ public final class KvorumCluster implements Servers {
 
     /** Starts the nodes, bootstraps the cluster, and returns when every node is ready and at its feature level. */
     public static KvorumCluster start(Shape shape) {
-        return start(shape, "127.8.0.", KvorumCluster::found);
+        return start(shape, "127.8.0.", cluster -> cluster.foundIn("quorum"));
     }
 
     /** Like {@link #start(Shape)}, but with TLS between the nodes, and doors that need TLS and a user's password. */
@@ -86,7 +86,7 @@ public final class KvorumCluster implements Servers {
 
     /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
     public static KvorumCluster startSecond(Shape shape) {
-        return start(shape, "127.8.4.", KvorumCluster::found);
+        return start(shape, "127.8.4.", cluster -> cluster.foundIn("quorum"));
     }
 
     /** Like {@link #startSecond}, but the default bucket is a leader bucket. */
@@ -100,10 +100,6 @@ public final class KvorumCluster implements Servers {
                     "no server to start at " + shape.jar() + ": build it first, or give --jar");
         }
         return OwnProcesses.startAs("kvorum", processes -> founder.apply(new KvorumCluster(processes, shape, subnet)));
-    }
-
-    private KvorumCluster found() {
-        return foundIn("quorum");
     }
 
     private KvorumCluster foundIn(String mode) {
@@ -131,7 +127,7 @@ public final class KvorumCluster implements Servers {
                 processes.directory("keys"), nodes.stream().map(this::host).toList());
         settings = Map.of("KV_NODE_KEYS", keys.directory().toString());
         entrance = keys.entrance();
-        found();
+        foundIn("quorum");
         admin.send(0, "PUT", "users/bench", JsonObject.of("defaultBucket", "default", "password", entrance.password()));
         nodes.forEach(node -> processes.await(node, patience(), () -> admin.knowsAUser(node)));
         keys.closeDoors();

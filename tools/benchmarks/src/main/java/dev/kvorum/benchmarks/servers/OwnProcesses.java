@@ -1,6 +1,7 @@
 package dev.kvorum.benchmarks.servers;
 
 import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.ServerProcess;
 import dev.kvorum.testkit.Shell;
 import io.vertx.core.net.SocketAddress;
@@ -8,7 +9,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 /** Server processes that are started for one measurement. After it they are stopped, and their directory is deleted. */
 final class OwnProcesses implements Servers {
 
-    private static final int LOOK_MS = 50;
+    private static final Duration LOOK = Duration.ofMillis(50);
 
     private final String name;
     private final Path directory;
@@ -159,16 +159,8 @@ final class OwnProcesses implements Servers {
     }
 
     void awaitListening(int index, Duration patience) {
-        await(index, patience, () -> isListening(addresses.get(index)));
-    }
-
-    private static boolean isListening(SocketAddress address) {
-        try (Socket probe = new Socket()) {
-            probe.connect(new InetSocketAddress(address.host(), address.port()), LOOK_MS);
-            return true;
-        } catch (IOException notYet) {
-            return false;
-        }
+        SocketAddress address = addresses.get(index);
+        await(index, patience, () -> RedisTalk.isListening(address.host(), address.port(), LOOK));
     }
 
     /**
