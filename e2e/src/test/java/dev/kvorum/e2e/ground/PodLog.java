@@ -9,17 +9,9 @@ import java.util.concurrent.TimeUnit;
 import org.awaitility.Awaitility;
 
 /** A running {@code kubectl logs --follow}. It keeps the log, which Kubernetes deletes together with the pod. */
-public final class PodLog {
+public record PodLog(Process process, Path file) {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
-
-    private final Process process;
-    private final Path file;
-
-    private PodLog(Process process, Path file) {
-        this.process = process;
-        this.file = file;
-    }
 
     /**
      * Starts following the pod's log. Returns once the first lines have arrived, so that the caller can then delete the
