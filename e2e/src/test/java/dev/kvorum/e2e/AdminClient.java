@@ -57,8 +57,7 @@ final class AdminClient implements AutoCloseable {
     }
 
     private static String secret(Ground ground, String namespace, String cluster, String key) {
-        String encoded =
-                ground.run("get", "secret", cluster + "-admin", "-n", namespace, "-o", "jsonpath={.data." + key + "}");
+        String encoded = ground.read("{.data." + key + "}", "secret", cluster + "-admin", "-n", namespace);
         return new String(Base64.getDecoder().decode(encoded.strip()), StandardCharsets.UTF_8).strip();
     }
 

@@ -17,28 +17,24 @@ final class Capacity {
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     private static final Duration MEASURED = Duration.ofSeconds(4);
 
-    private final RetryingClient client;
-    private final LongAdder answers = new LongAdder();
-
-    private Capacity(RetryingClient client) {
-        this.client = client;
-    }
+    private Capacity() {}
 
     /**
      * Returns the request rate for a test: a third of the cluster's measured throughput, but at most {@code most}
      * requests per second.
      */
     static int share(RetryingClient client, int most) {
-        int carried = new Capacity(client).measure();
+        int carried = measure(client);
         int share = Math.min(most, carried / 3);
         System.out.println("the cluster answers " + carried + " operations a second: the test asks for " + share);
         return share;
     }
 
     /** Measures operations per second, half of them writes, with clients that wait for each answer. */
-    private int measure() {
+    private static int measure(RetryingClient client) {
+        var answers = new LongAdder();
         try (LoadDriver driver = LoadDriver.onVirtualThreads()) {
-            driver.repeat(CLIENTS, Duration.ZERO, this::ask);
+            driver.repeat(CLIENTS, Duration.ZERO, (first, turn) -> ask(client, first, turn, answers));
             LockSupport.parkNanos(WARM_UP.toNanos());
             long before = answers.sum();
             long sinceNs = System.nanoTime();
@@ -48,7 +44,7 @@ final class Capacity {
         }
     }
 
-    private void ask(int first, int turn) {
+    private static void ask(RetryingClient client, int first, int turn, LongAdder answers) {
         int i = first + turn * (CLIENTS + 1);
         try {
             if (i % 2 == 0) {

@@ -47,8 +47,7 @@ final class Capture implements AutoCloseable {
     /** How many of the recorded packets match this filter of tcpdump. */
     long count(String filter) {
         return Shell.run("tcpdump", "-n", "-q", "-r", packets.toString(), filter)
-                .mustSucceed()
-                .out()
+                .outOrFail()
                 .lines()
                 .count();
     }

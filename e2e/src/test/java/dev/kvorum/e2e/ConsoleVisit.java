@@ -122,7 +122,6 @@ final class ConsoleVisit implements AutoCloseable {
     private static String curl(Stream<String> arguments) {
         return Shell.run(Stream.concat(Stream.of("curl", "-sS", "--noproxy", "*"), arguments)
                         .toArray(String[]::new))
-                .mustSucceed()
-                .out();
+                .outOrFail();
     }
 }

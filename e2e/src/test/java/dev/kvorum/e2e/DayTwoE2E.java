@@ -42,7 +42,7 @@ class DayTwoE2E {
     @Test
     @Order(1)
     void volumesGrowWithoutARestart() throws Exception {
-        String name = ground.run("get", "pvc/data-daily-zone-a-0", "-o", "jsonpath={.spec.storageClassName}");
+        String name = ground.read("{.spec.storageClassName}", "pvc/data-daily-zone-a-0");
         assumeTrue(
                 ground.get("storageclass", name).path("allowVolumeExpansion").asBoolean(),
                 "the storage class " + name + " does not allow volume expansion");

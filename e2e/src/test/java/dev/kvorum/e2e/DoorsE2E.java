@@ -94,7 +94,7 @@ class DoorsE2E {
         String key = "k".repeat(41);
         HttpResponse<String> http413 = send(hosts.get(0), "PUT", KEYS + key, "v".repeat(10_200));
         assertThat(http413.statusCode()).isEqualTo(413);
-        assertThat(code(http413)).isEqualTo("value_too_large");
+        assertThat(Ground.json(http413.body()).get("code").asText()).isEqualTo("value_too_large");
         try (RedisTalk resp = new RedisTalk(hosts.get(0), TIMEOUT)) {
             assertThatThrownBy(() -> resp.call("SET", key, "v".repeat(10_200)))
                     .isInstanceOf(RedisTalk.ErrorReply.class)
@@ -119,8 +119,10 @@ class DoorsE2E {
             """)
     void aBadRequestIsToldWhatIsWrong(String method, String path, int status, String code, String named)
             throws Exception {
-        String answer =
-                raw(method + " " + path + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
+        String answer = rawTo(
+                hosts.get(0),
+                8080,
+                method + " " + path + " HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\nConnection: close\r\n\r\n");
 
         assertThat(answer).startsWith("HTTP/1.1 " + status);
         JsonNode problem = Ground.json(answer.substring(answer.indexOf("\r\n\r\n") + 4));
@@ -196,16 +198,8 @@ class DoorsE2E {
         assertThat(cluster.both()).doesNotContainIgnoringCase("error");
     }
 
-    private static String code(HttpResponse<String> answer) {
-        return Ground.json(answer.body()).get("code").asText();
-    }
-
     private HttpResponse<String> send(String host, String method, String path, String body, String... headers) {
         return http.send(method, "http://" + host + ":8080" + path, body, headers);
-    }
-
-    private String raw(String request) throws IOException {
-        return rawTo(hosts.get(0), 8080, request);
     }
 
     private static String rawTo(String host, int port, String bytes) throws IOException {

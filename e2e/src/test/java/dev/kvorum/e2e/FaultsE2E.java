@@ -90,12 +90,7 @@ class FaultsE2E {
         try (RetryingClient client = new RetryingClient(() -> ground.addresses("demo"));
                 OpenLoad load = new OpenLoad(client, "freeze-", KEYS, Capacity.share(client, PER_SECOND), 2)) {
             calm();
-            ground.freeze(nodes.get(0));
-            try {
-                Pause.of(Duration.ofSeconds(20));
-            } finally {
-                ground.thaw(nodes.get(0));
-            }
+            ground.freezeFor(nodes.get(0), Duration.ofSeconds(20));
             Pause.of(Duration.ofSeconds(10));
             load.endUnharmed("SIGSTOP of a home for 20 s", KEYS);
         }
@@ -107,12 +102,7 @@ class FaultsE2E {
         Node node = ground.nodes("demo").getFirst();
         try (RedisTalk client = new RedisTalk(node.address(), READY_LIMIT)) {
             client.call("PING");
-            ground.freeze(node);
-            try {
-                Pause.of(Duration.ofSeconds(3));
-            } finally {
-                ground.thaw(node);
-            }
+            ground.freezeFor(node, Duration.ofSeconds(3));
             Awaitility.await()
                     .pollInSameThread()
                     .pollDelay(Duration.ZERO)
@@ -127,17 +117,16 @@ class FaultsE2E {
     @Needs(Ability.KILL_NODE)
     void allNodesKilledAtOnceLoseNothing() throws Exception {
         List<Node> nodes = ground.nodes("demo");
-        try (RetryingClient client = new RetryingClient(() -> ground.addresses("demo"))) {
-            try (OpenLoad load = new OpenLoad(client, "all-", KEYS, PER_SECOND, 3)) {
-                calm();
-                ground.kill(nodes);
-                load.stop();
-                for (Node node : nodes) {
-                    ground.awaitAnother("demo", node, READY_LIMIT);
-                }
-                assertThat(load.written()).isGreaterThan(KEYS / 10);
-                assertThat(load.missing()).isEmpty();
+        try (RetryingClient client = new RetryingClient(() -> ground.addresses("demo"));
+                OpenLoad load = new OpenLoad(client, "all-", KEYS, PER_SECOND, 3)) {
+            calm();
+            ground.kill(nodes);
+            load.stop();
+            for (Node node : nodes) {
+                ground.awaitAnother("demo", node, READY_LIMIT);
             }
+            assertThat(load.written()).isGreaterThan(KEYS / 10);
+            assertThat(load.missing()).isEmpty();
         }
     }
 
@@ -153,12 +142,7 @@ class FaultsE2E {
         try (RetryingClient client = new RetryingClient(this::addressesOfSix);
                 OpenLoad load = new OpenLoad(client, "zone-", KEYS, Capacity.share(client, PER_SECOND_OF_SIX), 4)) {
             awaitSteady(client);
-            ground.takeAway("zone-a");
-            try {
-                Pause.of(Duration.ofSeconds(30));
-            } finally {
-                ground.bringBack("zone-a");
-            }
+            ground.takeAwayFor("zone-a", Duration.ofSeconds(30));
             for (Node node : zone) {
                 ground.awaitAnother(SIX, node, READY_LIMIT);
             }

@@ -106,13 +106,7 @@ class FirstValueE2E {
     }
 
     private void withTheOtherPolicyNothingIsLeft() {
-        there(
-                "patch",
-                "kvcluster",
-                CLUSTER,
-                "--type=merge",
-                "-p",
-                "{\"spec\":{\"storage\":{\"whenDeleted\":\"Delete\"}}}");
+        ground.patchSpec(CLUSTER, "{'storage':{'whenDeleted':'Delete'}}", "-n", NAMESPACE);
         Awaitility.await()
                 .atMost(LIMIT)
                 .until(() -> there("get", "pvc", "-o", "jsonpath={.items[*].metadata.ownerReferences[*].kind}")

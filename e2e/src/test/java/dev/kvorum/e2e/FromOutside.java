@@ -31,7 +31,7 @@ final class FromOutside implements AutoCloseable {
 
     /** Returns the user's credentials with the host that the status names. */
     Binding open() {
-        ask("{}");
+        cluster.ground().patchSpec(cluster.name(), "{'external':{}}");
         SecuredCluster.await().until(() -> !read(service, ".spec.type").isEmpty());
         List<String> machines =
                 List.of(read("nodes", ".items[*].status.addresses[0].address").split(" ", -1));
@@ -90,25 +90,20 @@ final class FromOutside implements AutoCloseable {
         }
     }
 
-    private void ask(String external) {
-        cluster.ground()
-                .run("patch", "kvc/" + cluster.name(), "--type=merge", "-p", "spec: {external: " + external + "}");
-    }
-
     private String published() {
         return read("kvc/" + cluster.name(), ".status.endpoints.externalResp");
     }
 
     private String read(String object, String path) {
         return cluster.ground()
-                .run("get", object, "--ignore-not-found", "-o", "jsonpath={" + path + "}")
+                .read("{" + path + "}", object, "--ignore-not-found")
                 .strip();
     }
 
     @Override
     public void close() {
         proxy.close();
-        ask("null");
+        cluster.ground().patchSpec(cluster.name(), "{'external':null}");
         SecuredCluster.await()
                 .untilAsserted(() ->
                         assertThat(read(service, ".spec.type") + published()).isEmpty());

@@ -63,7 +63,7 @@ class HotHomesE2E {
             for (String key : keys) {
                 assertThat(client.call("GET", key)).isEqualTo(Integer.toString(rounds));
             }
-            String event = ground.run("get", "events", "-o", "jsonpath={.items[?(@.reason==\"HomeMoved\")].message}");
+            String event = ground.read("{.items[?(@.reason==\"HomeMoved\")].message}", "events");
             assertThat(event).contains("shard " + shard + " to ", "requests/s of " + hot.name());
             System.out.printf("after %.0f s and %d writes: %s%n", seconds, rounds * keys.size(), event);
         }

@@ -104,24 +104,21 @@ class ImagesE2E {
     private List<Path> images() {
         String printed = Shell.of(home.resolve("kvorum").toString(), "images")
                 .runWithin(BUILD_LIMIT)
-                .mustSucceed()
-                .out();
+                .outOrFail();
         List<Path> tars = printed.lines().map(Path::of).toList();
         assertThat(tars).hasSize(2).allMatch(Files::isRegularFile);
         return tars;
     }
 
     private static JsonNode json(Path tar, String file) {
-        return Ground.json(
-                Shell.run("tar", "-xOf", tar.toString(), file).mustSucceed().out());
+        return Ground.json(Shell.run("tar", "-xOf", tar.toString(), file).outOrFail());
     }
 
     private static List<Entry> entries(Path tar) {
         List<Entry> entries = new ArrayList<>();
         for (JsonNode layer : json(tar, "manifest.json").get(0).get("Layers")) {
             Shell.run("sh", "-c", LIST_LAYER, "sh", tar.toString(), layer.asText())
-                    .mustSucceed()
-                    .out()
+                    .outOrFail()
                     .lines()
                     .map(Entry::parse)
                     .forEach(entries::add);

@@ -81,7 +81,7 @@ class LastReleaseE2E {
                 List.of("-cp", classPath, ClientTour.class.getName()),
                 cluster.readyDoors().toArray(String[]::new));
 
-        assertThat(run.mustSucceed().out()).contains("client " + last.version());
+        assertThat(run.outOrFail()).contains("client " + last.version());
     }
 
     @Test
@@ -107,8 +107,7 @@ class LastReleaseE2E {
     private String command(String... arguments) {
         String jar = last.home().resolve("cli/target/kvorum.jar").toString();
         return java(List.of("-Dkvorum.home=" + ground.home(), "-jar", jar, "--kvcluster", cluster.name()), arguments)
-                .mustSucceed()
-                .out();
+                .outOrFail();
     }
 
     private Shell.Result java(List<String> program, String... arguments) {

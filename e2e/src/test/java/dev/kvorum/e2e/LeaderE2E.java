@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
@@ -93,9 +94,7 @@ class LeaderE2E {
             kill(victim, load);
             ground.awaitAnother(cluster.name(), victim, ScaledCluster.LIMIT);
             cluster.findNodes();
-            Awaitility.await()
-                    .atMost(ScaledCluster.LIMIT)
-                    .until(() -> cluster.readyNodes().size() == nodes.size());
+            await().until(() -> cluster.readyNodes().size() == nodes.size());
             load.awaitIncrements(2 * A_WHILE);
         } while (System.nanoTime() < endNs);
     }
@@ -104,14 +103,10 @@ class LeaderE2E {
     private void resize(int size, ScaledCluster cluster, LeaderLoad load) {
         long begunNs = System.nanoTime();
         cluster.scale(size);
-        Awaitility.await()
-                .atMost(ScaledCluster.LIMIT)
-                .until(() -> cluster.transitions().path("owners").size() == size);
+        await().until(() -> cluster.transitions().path("owners").size() == size);
         pause("pause during a resize", cluster.nodes().getFirst(), load);
         cluster.awaitStable(size);
-        Awaitility.await()
-                .atMost(ScaledCluster.LIMIT)
-                .until(() -> ground.nodes(cluster.name()).size() == size);
+        await().until(() -> ground.nodes(cluster.name()).size() == size);
         cluster.findNodes();
         System.out.println("resized to " + size + " nodes in " + (int) ScaledCluster.secondsSince(begunNs) + " s");
     }
@@ -146,5 +141,9 @@ class LeaderE2E {
         }
         byKind.forEach((kind, times) -> System.out.println("failover after each " + kind + ", in ms: " + times));
         return byKind.values().stream().mapToLong(Collections::max).max().orElseThrow();
+    }
+
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(ScaledCluster.LIMIT);
     }
 }

@@ -35,12 +35,7 @@ class MachinesE2E {
     void aMachineWithoutPowerForHalfAMinuteCostsNothing() throws Exception {
         Node there = inZone();
         underLoad("power", 11, () -> {
-            ground.takeAway(ZONE);
-            try {
-                Pause.of(Duration.ofSeconds(30));
-            } finally {
-                ground.bringBack(ZONE);
-            }
+            ground.takeAwayFor(ZONE, Duration.ofSeconds(30));
             ground.awaitAnother("demo", there, READY_LIMIT);
         });
     }

@@ -65,17 +65,15 @@ class OperatorChurnE2E {
     }
 
     private String ports() {
-        return ground.run("get", "service", "demo-kv", "-o", "jsonpath={.spec.ports[*].port}");
+        return ground.read("{.spec.ports[*].port}", "service", "demo-kv");
     }
 
     /** Kind, name and uid of each Kubernetes object that belongs to the test cluster, one per line. */
     private String objects() {
-        return ground.run(
-                "get",
+        return ground.read(
+                "{range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}{\"\\n\"}{end}",
                 KINDS,
                 "-l",
-                "app.kubernetes.io/instance=demo",
-                "-o",
-                "jsonpath={range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}{\"\\n\"}{end}");
+                "app.kubernetes.io/instance=demo");
     }
 }

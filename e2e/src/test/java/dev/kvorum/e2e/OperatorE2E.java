@@ -51,21 +51,22 @@ class OperatorE2E {
 
     @Test
     void aDeletedStatefulSetIsMadeAgainOverTheSameVolumes() {
-        String claim = uid("pvc/data-demo-zone-b-0");
+        String claim = ground.read("{.metadata.uid}", "pvc/data-demo-zone-b-0");
         Node former = ground.nodes("demo").get(1);
 
         ground.run("delete", "statefulset", "demo-zone-b");
 
         ground.awaitObject("statefulset/demo-zone-b", REPAIR_LIMIT);
         ground.awaitAnother("demo", former, REPAIR_LIMIT);
-        assertThat(uid("pvc/data-demo-zone-b-0")).isEqualTo(claim);
+        assertThat(ground.read("{.metadata.uid}", "pvc/data-demo-zone-b-0")).isEqualTo(claim);
     }
 
     @Test
     void aHandEditedServiceIsPutRight() {
         ground.edit("service/demo-kv", "{'op':'replace','path':'/spec/ports/0/port','value':8099}");
 
-        await().until(() -> !read("service/demo-kv", ".spec.ports[*].port").contains("8099"));
+        await().until(() ->
+                !ground.peek("{.spec.ports[*].port}", "service/demo-kv").contains("8099"));
     }
 
     @Test
@@ -191,15 +192,7 @@ class OperatorE2E {
     }
 
     private String reason(String condition) {
-        return read("kvc/demo", ".status.conditions[?(@.type=='" + condition + "')].reason");
-    }
-
-    private String read(String object, String path) {
-        return ground.kubectl("get", object, "-o", "jsonpath={" + path + "}").out();
-    }
-
-    private String uid(String object) {
-        return ground.run("get", object, "-o", "jsonpath={.metadata.uid}");
+        return ground.peek("{.status.conditions[?(@.type=='" + condition + "')].reason}", "kvc/demo");
     }
 
     /**
@@ -207,11 +200,9 @@ class OperatorE2E {
      * if one of them was recreated or its spec was changed.
      */
     private String versions() {
-        return ground.run(
-                "get",
-                "statefulset,service,configmap,secret,pvc",
-                "-o",
-                "jsonpath={range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}:{.metadata.generation} {end}");
+        return ground.read(
+                "{range .items[*]}{.kind}/{.metadata.name}:{.metadata.uid}:{.metadata.generation} {end}",
+                "statefulset,service,configmap,secret,pvc");
     }
 
     private static ConditionFactory await() {

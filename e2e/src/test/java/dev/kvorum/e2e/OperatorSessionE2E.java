@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -95,11 +96,8 @@ class OperatorSessionE2E {
         await().until(() -> put(node, "typo") < 300);
 
         ground.edit("kvc/" + CLUSTER, "{'op':'remove','path':'/spec/buckets/2'}");
-        String unlisted = "jsonpath={.status.buckets[?(@.listed==false)].id}";
-        String id = await().until(
-                        () -> ground.kubectl("get", "kvc", CLUSTER, "-o", unlisted)
-                                .out(),
-                        ids -> ids.startsWith("typo."));
+        String unlisted = "{.status.buckets[?(@.listed==false)].id}";
+        String id = await().until(() -> ground.peek(unlisted, "kvc", CLUSTER), ids -> ids.startsWith("typo."));
         ground.awaitReady(CLUSTER, LIMIT);
         assertThat(put(node, "typo")).isLessThan(300);
 
@@ -144,19 +142,15 @@ class OperatorSessionE2E {
     }
 
     private static Set<String> texts(JsonNode array) {
-        Set<String> texts = new TreeSet<>();
-        array.forEach(each -> texts.add(each.asText()));
-        return texts;
+        return array.valueStream().map(JsonNode::asText).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static Set<String> names(JsonNode ring, Set<String> ids) {
-        Set<String> names = new TreeSet<>();
-        ring.path("nodes").forEach(node -> {
-            if (ids.contains(node.path("id").asText())) {
-                names.add(node.path("name").asText());
-            }
-        });
-        return names;
+        return ring.path("nodes")
+                .valueStream()
+                .filter(node -> ids.contains(node.path("id").asText()))
+                .map(node -> node.path("name").asText())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private static ConditionFactory await() {

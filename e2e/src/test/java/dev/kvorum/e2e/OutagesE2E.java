@@ -85,7 +85,11 @@ class OutagesE2E {
             underLoad(nodes.subList(0, nodes.size() - 1), users, () -> {
                 // After a kill, the outcome of a write in flight to a quorum bucket would rightly be unknown.
                 ground.askToEnd(restarted);
-                Pause.until("the node stops", OUTAGE, STEP, () -> !listens(restarted));
+                Pause.until(
+                        "the node stops",
+                        OUTAGE,
+                        STEP,
+                        () -> !RedisTalk.isListening(restarted.address(), RedisTalk.PORT, SecuredCluster.TIMEOUT));
                 awaitServing(restarted, users);
             });
         }
@@ -131,13 +135,5 @@ class OutagesE2E {
         String key = UUID.randomUUID().toString();
         talk.call("SET", key, "written");
         assertThat(talk.call("GET", key)).isEqualTo("written");
-    }
-
-    private static boolean listens(Node node) {
-        try (var _ = RedisTalk.connect(node.address(), RedisTalk.PORT, SecuredCluster.TIMEOUT)) {
-            return true;
-        } catch (IOException refused) {
-            return false;
-        }
     }
 }

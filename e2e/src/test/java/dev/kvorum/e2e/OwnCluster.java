@@ -77,14 +77,7 @@ final class OwnCluster implements AutoCloseable {
     }
 
     void patch(String spec) {
-        ground.run(
-                "patch",
-                "kvc/" + name,
-                "-n",
-                namespace,
-                "--type=merge",
-                "-p",
-                json("{'spec':" + spec + "}").toString());
+        ground.patchSpec(name, spec, "-n", namespace);
     }
 
     /** The objects at the end of the last wait. */

@@ -11,6 +11,7 @@ import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.testkit.Shell;
 import java.time.Duration;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 
 /** Tests the pods of the store's nodes under a real kubelet: their security settings, probes and shutdown. */
@@ -38,7 +39,7 @@ class PodsE2E {
     @Test
     void everyPodHasTheThreeProbesAndNoTokenOfTheApi() {
         for (Node node : ground.nodes("demo")) {
-            JsonNode spec = pod(node.name()).path("spec");
+            JsonNode spec = ground.get("pod", node.name()).path("spec");
             JsonNode container = spec.at("/containers/0");
             assertThat(container.at("/startupProbe/httpGet/path").asText()).isEqualTo("/health/started");
             assertThat(container.at("/livenessProbe/httpGet/path").asText()).isEqualTo("/health/live");
@@ -60,7 +61,7 @@ class PodsE2E {
         ground.askToEnd(node);
 
         ground.awaitAnother("demo", node, LIMIT);
-        JsonNode ended = pod(node.name()).at("/status/containerStatuses/0/lastState/terminated");
+        JsonNode ended = ground.get("pod", node.name()).at("/status/containerStatuses/0/lastState/terminated");
         assertThat(ended.path("exitCode").asInt(-1)).as(ended.toString()).isZero();
     }
 
@@ -79,16 +80,12 @@ class PodsE2E {
 
     @Test
     void aPodThatWasReplacedIsInTheServiceAgain() {
-        Awaitility.await()
-                .atMost(LIMIT)
-                .until(
-                        () -> ground.run(
-                                        "get",
+        await().until(
+                        () -> ground.read(
+                                        "{.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name}",
                                         "endpointslices",
                                         "-l",
-                                        "kubernetes.io/service-name=demo-kv",
-                                        "-o",
-                                        "jsonpath={.items[*].endpoints[?(@.conditions.ready==true)].targetRef.name}")
+                                        "kubernetes.io/service-name=demo-kv")
                                 .split(" ", -1)
                                 .length,
                         ready -> ready == 3);
@@ -103,16 +100,12 @@ class PodsE2E {
                 .asText();
         ground.run("create", "quota", "memory", "--hard=limits.memory=32Gi");
         try {
-            Awaitility.await()
-                    .atMost(LIMIT)
-                    .until(() -> ground.get("quota", "memory").path("status").has("used"));
+            await().until(() -> ground.get("quota", "memory").path("status").has("used"));
             limitMemory("64Gi");
-            Awaitility.await()
-                    .atMost(LIMIT)
-                    .untilAsserted(() -> assertThat(ground.get("kvcluster", "demo")
-                                    .at("/status/conditions")
-                                    .toString())
-                            .contains("PodsRefused", "is not restarted", "limits.memory of the ResourceQuota memory"));
+            await().untilAsserted(() -> assertThat(ground.get("kvcluster", "demo")
+                            .at("/status/conditions")
+                            .toString())
+                    .contains("PodsRefused", "is not restarted", "limits.memory of the ResourceQuota memory"));
         } finally {
             limitMemory(memory);
             try {
@@ -129,10 +122,10 @@ class PodsE2E {
     }
 
     private String podUids() {
-        return ground.run("get", "pods", "-l", "kvorum.dev/cluster=demo", "-o", "jsonpath={.items[*].metadata.uid}");
+        return ground.read("{.items[*].metadata.uid}", "pods", "-l", "kvorum.dev/cluster=demo");
     }
 
-    private JsonNode pod(String name) {
-        return ground.get("pod", name);
+    private static ConditionFactory await() {
+        return Awaitility.await().atMost(LIMIT);
     }
 }

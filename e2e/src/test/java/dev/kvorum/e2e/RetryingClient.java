@@ -155,8 +155,7 @@ final class RetryingClient implements AutoCloseable {
         }
     }
 
-    private @Nullable Connection reusable(ConcurrentLinkedDeque<Connection> pool, @Nullable Binding wanted)
-            throws IOException {
+    private @Nullable Connection reusable(ConcurrentLinkedDeque<Connection> pool, @Nullable Binding wanted) {
         // With a binding the oldest goes first, so that no connection with a former one stays open unused.
         Supplier<@Nullable Connection> next = wanted == null ? pool::pollFirst : pool::pollLast;
         for (Connection pooled = next.get(); pooled != null; pooled = next.get()) {
@@ -178,7 +177,7 @@ final class RetryingClient implements AutoCloseable {
     }
 
     /** Closes a node's idle connections. If one broke because the process ended, the others are dead too. */
-    private static void forget(ConcurrentLinkedDeque<Connection> pool) throws IOException {
+    private static void forget(ConcurrentLinkedDeque<Connection> pool) {
         for (Connection old = pool.poll(); old != null; old = pool.poll()) {
             old.talk().close();
         }
@@ -187,18 +186,12 @@ final class RetryingClient implements AutoCloseable {
     /** Looks up the nodes' addresses again and closes idle connections, because their nodes may be gone. */
     void reconnect() throws IOException {
         hosts = List.copyOf(addresses.get());
-        forgetAll();
+        idle.values().forEach(RetryingClient::forget);
     }
 
     /** Replaces the list of node addresses to which requests go. Open connections are not closed. */
     void follow(List<String> ready) {
         hosts = List.copyOf(ready);
-    }
-
-    private void forgetAll() throws IOException {
-        for (ConcurrentLinkedDeque<Connection> pool : idle.values()) {
-            forget(pool);
-        }
     }
 
     /** Why the last request that was retried failed at first. */
@@ -212,6 +205,6 @@ final class RetryingClient implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        forgetAll();
+        idle.values().forEach(RetryingClient::forget);
     }
 }

@@ -36,7 +36,7 @@ final class S3Server implements AutoCloseable {
     S3Server(Path directory, Ground ground) throws IOException {
         this.directory = directory;
         Files.createDirectories(directory.resolve("backups"));
-        String pod = ground.run("get", "pods", "-n", "kvorum-system", "-o", "jsonpath={.items[*].status.podIP}");
+        String pod = ground.read("{.items[*].status.podIP}", "pods", "-n", "kvorum-system");
         address = Node.addressOfTestsFor(pod.strip().split(" ", -1)[0]);
         try (ServerSocket free = new ServerSocket(0, 0, address)) {
             port = free.getLocalPort();

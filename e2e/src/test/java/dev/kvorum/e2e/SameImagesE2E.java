@@ -43,8 +43,7 @@ class SameImagesE2E {
     private static List<String> digests(Path checkout) {
         return Shell.of(checkout.resolve("kvorum").toString(), "images")
                 .runWithin(BUILD_LIMIT)
-                .mustSucceed()
-                .out()
+                .outOrFail()
                 .lines()
                 .filter(tar -> Path.of(tar).getFileName().toString().contains("kv-node"))
                 .map(tar -> Path.of(tar).getFileName() + " " + digest(tar))
@@ -52,6 +51,6 @@ class SameImagesE2E {
     }
 
     private static String digest(String tar) {
-        return Shell.run("sha256sum", tar).mustSucceed().out().substring(0, 64);
+        return Shell.run("sha256sum", tar).outOrFail().substring(0, 64);
     }
 }

@@ -179,7 +179,9 @@ class SaturationE2E {
         for (int window = 0; window < MAX_WINDOWS; window++) {
             long failed = rush.failedTwice();
             if (servedInWindow(rush) > 0.9 * capacity * RUSH_PERCENT / 100 && rush.failedTwice() == failed) {
-                end(rush);
+                rush.stop();
+                offered = BASE_PER_SECOND;
+                say("the rush is over");
                 return;
             }
         }
@@ -194,12 +196,6 @@ class SaturationE2E {
         double rate = (load.succeeded() - served) / ScaledCluster.secondsSince(fromNs);
         say(Math.round(rate) + " requests a second are served; " + load.failedTwice() + " have failed so far");
         return rate;
-    }
-
-    private void end(OpenLoad rush) {
-        rush.stop();
-        offered = BASE_PER_SECOND;
-        say("the rush is over");
     }
 
     private void awaitWhole(int nodes) {

@@ -77,7 +77,7 @@ final class ScaledCluster implements AutoCloseable {
     }
 
     String field(String path) {
-        return ground.run("get", "kvc/" + name, "-o", "jsonpath={" + path + "}");
+        return ground.read("{" + path + "}", "kvc/" + name);
     }
 
     /**

@@ -47,8 +47,8 @@ record SecuredCluster(Ground ground, String name) {
 
     /** Status, reason and message of an object's condition. */
     String condition(String object, String type) {
-        String path = "jsonpath={.status.conditions[?(@.type=='" + type + "')]['status', 'reason', 'message']}";
-        return ground.kubectl("get", object, "-o", path).out();
+        String path = "{.status.conditions[?(@.type=='" + type + "')]['status', 'reason', 'message']}";
+        return ground.peek(path, object);
     }
 
     Binding binding() {
@@ -98,11 +98,11 @@ record SecuredCluster(Ground ground, String name) {
         List<String> command = new ArrayList<>(
                 List.of("curl", "-sS", "--cacert", trusted.toString(), "--connect-to", "::" + address + ":"));
         command.addAll(List.of(arguments));
-        return Shell.run(TIMEOUT, Map.of(), command).mustSucceed().out();
+        return Shell.run(TIMEOUT, Map.of(), command).outOrFail();
     }
 
     private JsonNode secret(String secret) {
-        return Ground.json(ground.run("get", "secret", secret, "-o", "jsonpath={.data}"));
+        return Ground.json(ground.read("{.data}", "secret", secret));
     }
 
     private static String text(JsonNode secret, String key) {

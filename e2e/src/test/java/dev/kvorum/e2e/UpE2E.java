@@ -52,16 +52,14 @@ class UpE2E {
     @Test
     void kubectlShowsTheClusterReady() {
         assertThat(ground.run("get", "kvc", "demo")).contains("demo", "3/3");
-        assertThat(ground.kubectl(
-                                "get", "kvc", "demo", "-o", "jsonpath={.status.conditions[?(@.type=='Ready')].status}")
-                        .out())
+        assertThat(ground.peek("{.status.conditions[?(@.type=='Ready')].status}", "kvc", "demo"))
                 .isEqualTo("True");
     }
 
     @Test
     void theLauncherPutsGetsAndDeletes() {
         ground.launcher("put", "greeting", "hello there").mustSucceed();
-        assertThat(ground.launcher("get", "greeting").mustSucceed().out()).contains("hello there");
+        assertThat(ground.launcher("get", "greeting").outOrFail()).contains("hello there");
         ground.launcher("del", "greeting").mustSucceed();
         assertThat(ground.launcher("get", "greeting").code()).isEqualTo(1);
     }
@@ -70,12 +68,12 @@ class UpE2E {
     void theLauncherShowsTheRingAndWhoDecidesIt() {
         Awaitility.await()
                 .atMost(Duration.ofSeconds(30))
-                .until(() -> ground.launcher("ring").mustSucceed().out().contains(" is the metadata leader"));
-        assertThat(ground.launcher("ring").mustSucceed().out())
+                .until(() -> ground.launcher("ring").outOrFail().contains(" is the metadata leader"));
+        assertThat(ground.launcher("ring").outOrFail())
                 .contains("generation ", "demo-zone-a-0  zone-a", "demo-zone-b-0  zone-b", "demo-zone-c-0  zone-c");
-        assertThat(ground.launcher("members").mustSucceed().out())
+        assertThat(ground.launcher("members").outOrFail())
                 .contains("demo-zone-a-0", "demo-zone-b-0", "demo-zone-c-0", "alive");
-        String json = ground.launcher("ring", "--output", "json").mustSucceed().out();
+        String json = ground.launcher("ring", "--output", "json").outOrFail();
         assertThat(Ground.json(json).path("voters")).hasSize(3);
     }
 

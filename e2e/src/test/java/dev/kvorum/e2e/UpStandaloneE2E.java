@@ -56,14 +56,14 @@ class UpStandaloneE2E {
 
     @Test
     void theNodeServesTheCommandsAndKeepsItsDataAcrossARestartOnAnotherPort() throws IOException {
-        assertThat(launcher("up", "--standalone").mustSucceed().out())
+        assertThat(launcher("up", "--standalone").outOrFail())
                 .contains("http://127.0.0.1:" + environment.get("KVORUM_HTTP_PORT"));
         String processes = launcher("status").mustSucceed().both();
         assertThat(processes).containsPattern("standalone +\\d+ +127.0.0.1:\\d+ +yes");
         launcher("put", "web-server", "nginx").mustSucceed();
         launcher("put", "cart", "full", "--bucket", "shop").mustSucceed();
-        assertThat(launcher("export").mustSucceed().out()).contains("web-server", "nginx");
-        assertThat(launcher("logs", "standalone").mustSucceed().out()).contains("standalone");
+        assertThat(launcher("export").outOrFail()).contains("web-server", "nginx");
+        assertThat(launcher("logs", "standalone").outOrFail()).contains("standalone");
 
         launcher("up", "--standalone").mustSucceed();
         assertThat(launcher("up").err()).contains("the standalone node is running");
@@ -87,8 +87,7 @@ class UpStandaloneE2E {
 
         environment.remove("KVORUM_SINGLE_SERVER");
         launcher("up", "--standalone").mustSucceed();
-        assertThat(launcher("get", "cart", "--bucket", "shop").mustSucceed().out())
-                .contains("full");
+        assertThat(launcher("get", "cart", "--bucket", "shop").outOrFail()).contains("full");
     }
 
     private static ServerSocket listen() throws IOException {

@@ -108,9 +108,8 @@ class UpgradeE2E {
 
     private void complete(String kind, String fields) {
         ground.declare(kind, CLUSTER, "cluster: " + CLUSTER + ", " + fields);
-        await().untilAsserted(() -> assertThat(ground.kubectl("get", kind, CLUSTER, "-o", "jsonpath={.status}")
-                        .out())
-                .contains("\"phase\":\"Completed\""));
+        await().untilAsserted(() ->
+                assertThat(ground.peek("{.status}", kind, CLUSTER)).contains("\"phase\":\"Completed\""));
         done("the " + kind + " is completed");
     }
 
@@ -202,17 +201,7 @@ class UpgradeE2E {
 
     private String imageOfTheLeader() {
         String leader = ground.operator();
-        return leader.isEmpty()
-                ? ""
-                : ground.kubectl(
-                                "get",
-                                "pod",
-                                leader,
-                                "-n",
-                                "kvorum-system",
-                                "-o",
-                                "jsonpath={.spec.containers[0].image}")
-                        .out();
+        return leader.isEmpty() ? "" : ground.peek("{.spec.containers[0].image}", "pod", leader, "-n", "kvorum-system");
     }
 
     private void roll(Release release) {
@@ -227,11 +216,10 @@ class UpgradeE2E {
 
     /** Waits until the status is of the present spec, is Ready, and says that all nodes run this release. */
     private void awaitReady(Release release) {
-        String path = "jsonpath={.metadata.generation} {.status.observedGeneration} {.status.version}"
+        String path = "{.metadata.generation} {.status.observedGeneration} {.status.version}"
                 + " {.status.conditions[?(@.type==\"Ready\")]['status', 'message']}";
-        await().untilAsserted(() -> assertThat(
-                        ground.kubectl("get", "kvc/" + CLUSTER, "-o", path).out())
-                .matches("(\\d+) \\1 " + release.version() + " True.*"));
+        await().untilAsserted(() ->
+                assertThat(ground.peek(path, "kvc/" + CLUSTER)).matches("(\\d+) \\1 " + release.version() + " True.*"));
     }
 
     private void endUnharmed(OpenLoad values, CounterLoad counters) throws IOException {

@@ -27,7 +27,8 @@ sealed interface Delivery {
 
         @Override
         public void install() {
-            helm("install", RELEASE, chart(), "--namespace", NAMESPACE, "--create-namespace", "--wait")
+            String chart = home.resolve("charts/kvorum-operator").toString();
+            helm("install", RELEASE, chart, "--namespace", NAMESPACE, "--create-namespace", "--wait")
                     .mustSucceed();
         }
 
@@ -41,10 +42,6 @@ sealed interface Delivery {
                     .arguments(arguments)
                     .environment(kubectl.environment())
                     .runWithin(LIMIT);
-        }
-
-        String chart() {
-            return home.resolve("charts/kvorum-operator").toString();
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.kvorum.e2e.ground;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,19 +31,35 @@ public interface Ground extends AutoCloseable {
 
     /** Runs kubectl, which must succeed, and returns its standard output. */
     default String run(String... arguments) {
-        return kubectl(arguments).mustSucceed().out();
+        return kubectl(arguments).outOrFail();
     }
 
     /** What {@code kubectl get} finds, as JSON. */
     default JsonNode get(String... arguments) {
-        return json(run(Stream.of(List.of("get"), List.of(arguments), List.of("-o", "json"))
+        return json(getAs("json", arguments).outOrFail());
+    }
+
+    /** What the JSONPath template selects from the result of {@code kubectl get}. */
+    default String read(String template, String... arguments) {
+        return getAs("jsonpath=" + template, arguments).outOrFail();
+    }
+
+    /** Like {@link #read}, but does not fail if kubectl does, as for an object that is not there yet. */
+    default String peek(String template, String... arguments) {
+        return getAs("jsonpath=" + template, arguments).out();
+    }
+
+    private Shell.Result getAs(String format, String... arguments) {
+        return kubectl(Stream.of(List.of("get"), List.of(arguments), List.of("-o", format))
                 .flatMap(List::stream)
-                .toArray(String[]::new)));
+                .toArray(String[]::new));
     }
 
     /** Applies a JSON merge patch to the spec of a KVCluster. The JSON may use single quotes instead of double ones. */
-    default void patchSpec(String cluster, String spec) {
-        run("patch", "kvc/" + cluster, "--type=merge", "-p", ("{'spec':" + spec + "}").replace('\'', '"'));
+    default void patchSpec(String cluster, String spec, String... options) {
+        String patch = ("{'spec':" + spec + "}").replace('\'', '"');
+        run(Stream.concat(Stream.of("patch", "kvc/" + cluster, "--type=merge", "-p", patch), Stream.of(options))
+                .toArray(String[]::new));
     }
 
     /** Applies one operation of a JSON Patch, which may also use single quotes. */
@@ -165,6 +182,15 @@ public interface Ground extends AutoCloseable {
         signal("CONT", List.of(node));
     }
 
+    default void freezeFor(Node node, Duration time) {
+        freeze(node);
+        try {
+            Pause.of(time);
+        } finally {
+            thaw(node);
+        }
+    }
+
     /** Kills everything in the zone, and keeps it down until {@link #bringBack}. Needs {@link Ability#ZONE_AWAY}. */
     default void takeAway(String zone) {
         throw lacks(Ability.ZONE_AWAY);
@@ -172,6 +198,15 @@ public interface Ground extends AutoCloseable {
 
     default void bringBack(String zone) {
         throw lacks(Ability.ZONE_AWAY);
+    }
+
+    default void takeAwayFor(String zone, Duration time) {
+        takeAway(zone);
+        try {
+            Pause.of(time);
+        } finally {
+            bringBack(zone);
+        }
     }
 
     /**

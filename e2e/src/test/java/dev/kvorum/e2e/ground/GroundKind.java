@@ -67,7 +67,7 @@ enum GroundKind {
             }
             if (RealGround.LOADS_IMAGES) {
                 plain.add(Ability.LOAD_IMAGES);
-                plain.addAll(whereBusyboxIs());
+                ClientImage.busybox().ifPresent(_ -> plain.add(Ability.CLIENT_POD));
             }
             if (RealGround.HAS_FAULTS) {
                 plain.addAll(Set.of(
@@ -101,7 +101,7 @@ enum GroundKind {
         Set<Ability> abilities() {
             Set<Ability> plain =
                     EnumSet.of(Ability.CONTAINERS, Ability.DOCKER, Ability.KILL_OPERATOR, Ability.TWO_OPERATORS);
-            plain.addAll(whereBusyboxIs());
+            ClientImage.busybox().ifPresent(_ -> plain.add(Ability.CLIENT_POD));
             return plain;
         }
 
@@ -143,10 +143,6 @@ enum GroundKind {
 
     /** Starts or connects to the Kubernetes cluster, and sets up the operator on it. */
     abstract Ground start(Path home);
-
-    private static Set<Ability> whereBusyboxIs() {
-        return ClientImage.busybox().isPresent() ? EnumSet.of(Ability.CLIENT_POD) : EnumSet.noneOf(Ability.class);
-    }
 
     static Optional<String> setting(String name) {
         return Optional.ofNullable(System.getenv(name)).filter(value -> !value.isBlank());

@@ -103,7 +103,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     private String kubectl(String... arguments) {
-        return machines.kubectl().run(arguments).mustSucceed().out();
+        return machines.kubectl().run(arguments).outOrFail();
     }
 
     private synchronized void undo() {

@@ -97,23 +97,14 @@ interface InstalledGround extends Ground {
 
     @Override
     default long startedMs(Node node) {
-        String at =
-                run("get", "pod", node.name(), "-o", "jsonpath={.status.containerStatuses[0].state.running.startedAt}");
+        String at = read("{.status.containerStatuses[0].state.running.startedAt}", "pod", node.name());
         return Instant.parse(at).toEpochMilli();
     }
 
     /** The name of the operator pod that holds the leader Lease, or "" if no existing pod holds it. */
     @Override
     default String operator() {
-        String holder = kubectl(
-                        "get",
-                        "lease",
-                        Delivery.RELEASE,
-                        "-n",
-                        Delivery.NAMESPACE,
-                        "-o",
-                        "jsonpath={.spec.holderIdentity}")
-                .out()
+        String holder = peek("{.spec.holderIdentity}", "lease", Delivery.RELEASE, "-n", Delivery.NAMESPACE)
                 .strip();
         boolean there = !holder.isEmpty()
                 && kubectl("get", "pod", holder, "-n", Delivery.NAMESPACE).code() == 0;

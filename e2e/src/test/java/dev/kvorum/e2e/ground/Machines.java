@@ -35,8 +35,7 @@ record Machines(String command, Kubectl kubectl) {
                         "topology.kubernetes.io/zone=" + zone,
                         "-o",
                         "jsonpath={.items[*].metadata.name}")
-                .mustSucceed()
-                .out()
+                .outOrFail()
                 .lines()
                 .flatMap(line -> Stream.of(line.split(" ", -1)))
                 .filter(name -> !name.isBlank())

@@ -78,8 +78,7 @@ final class RealGround implements InstalledGround {
     /** Clients connect through the KVCluster's Service here, because a replaced pod gets a new address. */
     @Override
     public List<String> doors(String cluster) {
-        return List.of(run("get", "service", cluster + "-kv", "-o", "jsonpath={.spec.clusterIP}")
-                .strip());
+        return List.of(read("{.spec.clusterIP}", "service", cluster + "-kv").strip());
     }
 
     @Override

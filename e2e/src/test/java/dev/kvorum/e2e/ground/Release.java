@@ -17,9 +17,7 @@ public record Release(Path home, String version) {
 
     /** Asks the launcher of the checkout for its version. */
     public static Release at(Path home) {
-        String said = Shell.run(home.resolve("kvorum").toString(), "version")
-                .mustSucceed()
-                .out();
+        String said = Shell.run(home.resolve("kvorum").toString(), "version").outOrFail();
         return new Release(home, said.strip().substring("kvorum ".length()));
     }
 
@@ -35,8 +33,7 @@ public record Release(Path home, String version) {
     public static Release of(Path home, String version) {
         String place = Shell.of(home.resolve("e2e/last-release").toString(), version)
                 .runWithin(BUILD_LIMIT)
-                .mustSucceed()
-                .out();
+                .outOrFail();
         return at(Path.of(place.strip()));
     }
 
@@ -45,8 +42,7 @@ public record Release(Path home, String version) {
         String said = Shell.of(home.resolve("kvorum").toString(), "images")
                 .environment(Map.of("NO_COLOR", "1"))
                 .runWithin(BUILD_LIMIT)
-                .mustSucceed()
-                .out();
+                .outOrFail();
         return said.lines()
                 .map(String::strip)
                 .filter(line -> line.endsWith(".tar"))

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
@@ -85,10 +86,14 @@ public final class StandInGround implements Ground {
 
     @Override
     public List<Node> nodes(String cluster) {
+        return started(name -> name.startsWith(cluster + "-zone-"));
+    }
+
+    private List<Node> started(Predicate<String> hasName) {
         List<Node> nodes = new ArrayList<>();
         for (JsonNode process : processes()) {
             String name = process.get("name").asText();
-            if (name.startsWith(cluster + "-zone-") && process.path("pid").asLong() > 0) {
+            if (hasName.test(name) && process.path("pid").asLong() > 0) {
                 nodes.add(new Node(
                         name,
                         process.get("pid").asText(),
@@ -140,14 +145,7 @@ public final class StandInGround implements Ground {
     @Override
     public void takeAway(String zone) {
         run("cordon", zone);
-        List<Long> there = new ArrayList<>();
-        for (JsonNode process : processes()) {
-            if (process.get("name").asText().contains("-" + zone + "-")
-                    && process.path("pid").asLong() > 0) {
-                there.add(process.get("pid").asLong());
-            }
-        }
-        Shell.signal("KILL", there);
+        kill(started(name -> name.contains("-" + zone + "-")));
     }
 
     @Override
@@ -159,7 +157,7 @@ public final class StandInGround implements Ground {
     public String operator() {
         return running("operator").stream()
                 .filter(process -> process.name().equals("operator"))
-                .map(process -> Long.toString(pid(process)))
+                .map(Node::process)
                 .findFirst()
                 .orElse("");
     }
