@@ -119,12 +119,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 new Checkers(checker, new ClockChecker(clocks)),
                 seed);
         once = new OnceClients(world, this, luck.settings().split());
-        led = new LeaderRun(
-                world,
-                drawn,
-                settings.load(),
-                this::excusedUntilUs,
-                luck.settings().split());
+        led = leaderRun(drawn, luck.settings());
         caches = drawn == Scenario.CACHE
                 ? new CacheClients(world, this::excusedUntilUs, luck.settings().split())
                 : null;
@@ -144,6 +139,10 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Healing healing =
                 settings.faults().contains(Fault.NEW_RING) ? Healing.all(dice) : Bug.healing(scenario, flaws, dice);
         return healing.withAgreement(flaws, dice).with(Bug.leaderBucket(scenario, flaws, dice));
+    }
+
+    private LeaderRun leaderRun(Scenario scenario, Dice luck) {
+        return new LeaderRun(world, scenario, settings.load(), this::excusedUntilUs, luck.split());
     }
 
     private Backups backupsOf(Dice luck) {
