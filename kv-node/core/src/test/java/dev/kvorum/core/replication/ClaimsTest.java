@@ -20,9 +20,12 @@ import dev.kvorum.core.lane.state.WarmUp;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.ShardEntry;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Version;
 import java.util.List;
@@ -337,6 +340,22 @@ class ClaimsTest {
         assertThat(node.sent(NotHome.class))
                 .singleElement()
                 .satisfies(sent -> assertThat(sent.message()).isEqualTo(new NotHome(5, id(2))));
+    }
+
+    @Test
+    void writeWithAnIdIsRepeatedThroughTheReplicaThatStillReachesTheHome() {
+        node.features.add(Feature.LEADERS);
+        node.become(1, Loss.NONE);
+        leaveTheHomeToNode1();
+        node.ask(OneOfThree.request(new Operation.Add(1), null).withId(RequestId.parse("", new byte[] {1})));
+        node.peers = Pace.WARMING_UP;
+        node.yielding = false;
+        node.run(200);
+        node.step(new ReplicationInput.LinkClosed(id(1)));
+        node.hear(id(2), new NotHome(node.claim().id(), id(1)));
+        node.run(1_000);
+
+        assertThat(node.receivers(Forward.class)).containsExactly(id(1), id(2));
     }
 
     @Test
