@@ -62,7 +62,7 @@ final class LookUpCost implements Callable<Integer> {
         boolean isValueValid = valueBytes >= 1 && valueBytes <= Main.MAX_VALUE_BYTES;
         Subject.require(
                 keys >= 1 && isValueValid && limitMib >= 512 && warmUp >= 0 && seconds >= 1,
-                "--keys and --seconds start at 1, --warm-up at 0, --limit at 512;" + " --value is 1 to "
+                "--keys and --seconds start at 1, --warm-up at 0, --limit at 512; --value is 1 to "
                         + Main.MAX_VALUE_BYTES);
         Path jar = new Subject().shape(Subject.home()).jar();
         Vertx vertx = Load.newEventLoop();
