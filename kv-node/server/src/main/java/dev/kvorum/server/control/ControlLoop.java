@@ -157,6 +157,7 @@ public final class ControlLoop {
      */
     public List<MemberRow> members() {
         MemberView seen = view;
+        long gossipsSinceMs = begunMs;
         long nowMs = Clock.nowMs();
         List<MemberRow> rows = new ArrayList<>();
         for (Member member : seen.members().values()) {
@@ -168,7 +169,7 @@ public final class ControlLoop {
                     member.incarnation(),
                     member.profile().host(),
                     member.heartbeat(),
-                    nowMs - Math.max(member.sinceMs(), begunMs),
+                    nowMs - Math.max(member.sinceMs(), gossipsSinceMs),
                     member.score()));
         }
         return rows;
