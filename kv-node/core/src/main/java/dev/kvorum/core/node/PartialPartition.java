@@ -32,6 +32,7 @@ final class PartialPartition {
     private final NodeId self;
     private final ToLongFunction<ReplicaId> heardMs;
     private final TreeMap<NodeId, Long> missedSinceMs = new TreeMap<>();
+    private final TreeSet<ReplicaId> tried = new TreeSet<>();
     private SortedSet<NodeId> alive = new TreeSet<>();
     private SortedSet<NodeId> slow = new TreeSet<>();
     private long reachesAllSinceMs = Long.MAX_VALUE;
@@ -71,6 +72,7 @@ final class PartialPartition {
         reachesAllSinceMs = missed.isEmpty() ? Math.min(reachesAllSinceMs, nowMs) : Long.MAX_VALUE;
         if (reachesAllSinceMs <= nowMs - SHORTEST_WAIT_MS) {
             waitMs = SHORTEST_WAIT_MS;
+            tried.clear();
         }
         boolean isDue = missedSinceMs.values().stream().anyMatch(sinceMs -> nowMs - sinceMs >= waitMs);
         ReplicaId successor = isDue ? successor(nowMs, members, state) : null;
@@ -78,16 +80,26 @@ final class PartialPartition {
             return null;
         }
         missedSinceMs.clear();
+        tried.add(successor);
         waitMs = Math.min(2 * waitMs, LONGEST_WAIT_MS);
         return new AuthorityGroupEffect.HandsOver(successor, missed);
     }
 
-    /** Links mostly fail between whole zones, so a voter in a third zone is the likeliest to reach both sides. */
+    /**
+     * Links mostly fail between whole zones, so a voter in a third zone is the likeliest to reach both sides. If the
+     * leadership comes back, the other voters get their turn.
+     */
     private @Nullable ReplicaId successor(long nowMs, Configuration members, AuthorityState state) {
         TreeSet<String> sides = new TreeSet<>(List.of(zoneOf(self, state)));
         missedSinceMs.keySet().forEach(node -> sides.add(zoneOf(node, state)));
-        return members.voters().stream()
+        List<ReplicaId> answering = members.voters().stream()
                 .filter(voter -> !voter.node().equals(self) && !isSilent(voter, nowMs))
+                .toList();
+        if (tried.containsAll(answering)) {
+            tried.clear();
+        }
+        return answering.stream()
+                .filter(voter -> !tried.contains(voter))
                 .max(Comparator.comparing((ReplicaId voter) -> !sides.contains(zoneOf(voter.node(), state)))
                         .thenComparing(voter -> !slow.contains(voter.node()))
                         .thenComparingLong(heardMs))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.consensus.log.Configuration;
+import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -18,12 +19,22 @@ class PartialPartitionTest {
     private final Configuration members = AuthorityGroup.founding(state.nodes().keySet());
     private final PartialPartition partition =
             new PartialPartition(id(0), member -> member.node().equals(id(1)) ? 0 : Long.MAX_VALUE);
+    private final List<NodeId> successors = new ArrayList<>();
 
     @Test
     void handOversThatDoNotHelpBecomeRare() {
         partition.onAlive(new TreeSet<>(state.nodes().keySet()));
 
         assertThat(secondsOfHandOvers()).containsExactly(4, 11, 24, 49, 98, 147);
+    }
+
+    /** A node that is cut off alone may reach only its own zone. */
+    @Test
+    void eachVoterThatAnswersGetsItsTurnAfterTheThirdZone() {
+        partition.onAlive(new TreeSet<>(state.nodes().keySet()));
+        secondsOfHandOvers();
+
+        assertThat(successors).containsExactly(id(2), id(3), id(4), id(2), id(3), id(4));
     }
 
     @Test
@@ -40,7 +51,7 @@ class PartialPartitionTest {
         for (int second = 0; second < 150; second++) {
             var due = partition.due(second * 1_000L, members, state);
             if (due != null) {
-                assertThat(due.successor().node()).isEqualTo(id(2));
+                successors.add(due.successor().node());
                 seconds.add(second);
             }
         }
