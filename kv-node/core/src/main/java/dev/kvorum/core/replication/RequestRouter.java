@@ -15,8 +15,6 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
-import java.util.Comparator;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,16 +84,8 @@ final class RequestRouter {
                     read.request,
                     read.shard,
                     read.deadlineMs,
-                    isDirect ? holder : relayTo(holder, read.shard));
+                    isDirect ? holder : here.relayTo(holder, read.shard));
         }
-    }
-
-    /** A live replica that may reach the node, preferably in a third zone. The node itself if there is none. */
-    private NodeId relayTo(NodeId node, int shard) {
-        return here.table().row(shard).voters().stream()
-                .filter(here.view()::isLive)
-                .max(Comparator.comparingInt(replica -> here.table().zones(List.of(here.self, replica, node))))
-                .orElse(node);
     }
 
     private void onLed(LedOperation led) {

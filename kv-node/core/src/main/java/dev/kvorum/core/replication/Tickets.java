@@ -192,8 +192,18 @@ final class Tickets {
         write.inquiresAtMs = here.nowMs() + write.inquiryMs;
         here.timers.at(write.inquiresAtMs, write.id, Timers.Cause.RETRY);
         Term term = Objects.requireNonNull(write.ticket).term();
-        return verdictOrPassOn(new Inquiry(
-                write.id, here.self, here.session(), write.request.key().slot(), term));
+        var inquiry = new Inquiry(
+                write.id, here.self, here.session(), write.request.key().slot(), term);
+        int shard = here.shardOf(write.request.key());
+        if (!here.table().row(shard).replicas().contains(here.self)
+                && !here.view().isLive(write.target)) {
+            // An inquiry is passed on only once, and this node's choice of a home may be cut off from the leader too.
+            NodeId relay = here.relayTo(write.target, shard);
+            if (!relay.equals(here.home(shard))) {
+                here.send(relay, inquiry);
+            }
+        }
+        return verdictOrPassOn(inquiry);
     }
 
     void onInquiry(NodeId from, Inquiry inquiry) {

@@ -3,6 +3,7 @@ package dev.kvorum.core.replication;
 import static dev.kvorum.core.replication.OneOfThree.id;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.lane.LeaderMessage.Inquiry;
 import dev.kvorum.core.lane.Pace;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationInput;
@@ -18,6 +19,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.Dot;
@@ -150,6 +152,20 @@ class ForwardsTest {
         home.step(new ReplicationInput.LinkOpened(id(1)));
         home.run(ReplicationConfig.standard().holdMs() + 50);
         assertThat(home.replyTo(write)).isInstanceOf(ClientReply.Failed.class);
+    }
+
+    @Test
+    void nodeWithoutAReplicaAlsoAsksTheThirdZoneWhatHasBecomeOfAWrite() {
+        home.features.addAll(List.of(Feature.LEADERS, Feature.FAILOVER));
+        home.buckets = List.of(BucketSettings.led("default"));
+        home.leaveShard(2);
+        home.run(100);
+        home.put("value", null);
+        assertThat(home.receivers(Forward.class)).containsExactly(id(1));
+
+        home.step(new ReplicationInput.LinkClosed(id(1)));
+
+        assertThat(home.receivers(Inquiry.class)).containsExactlyInAnyOrder(id(3), id(2));
     }
 
     /**

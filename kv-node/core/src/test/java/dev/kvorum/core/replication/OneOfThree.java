@@ -218,14 +218,26 @@ final class OneOfThree {
         IntStream.rangeClosed(1, 4).forEach(peer -> step(new ReplicationInput.LinkOpened(id(peer))));
     }
 
+    /** Gives the place of node 0 in the shard's replica set to node 3, which is in the same zone. */
+    void leaveShard(long at) {
+        List<RingNode> nodes =
+                IntStream.range(0, 4).mapToObj(i -> node(i, i % 3)).toList();
+        var entry = new ShardEntry(0, at, List.of(id(1), id(3), id(2)));
+        step(change(Ring.at("c", at, 3, nodes, List.of(entry)), Loss.NONE));
+        step(new ReplicationInput.MembersChanged(new TreeSet<>(entry.replicas())));
+        step(new ReplicationInput.LinkOpened(id(3)));
+    }
+
+    private static RingNode node(int number, int zone) {
+        return new RingNode(id(number), "n" + number, "z" + zone, 1, "h" + number, Fleet.PORTS);
+    }
+
     static Ring ring(long epoch) {
         return ring(epoch, 0, 1, 2);
     }
 
     private static Ring ring(long epoch, int... numbers) {
-        List<RingNode> nodes = IntStream.of(numbers)
-                .mapToObj(i -> new RingNode(id(i), "n" + i, "z" + i, 1, "h" + i, Fleet.PORTS))
-                .toList();
+        List<RingNode> nodes = IntStream.of(numbers).mapToObj(i -> node(i, i)).toList();
         List<NodeId> replicas = nodes.stream().map(RingNode::id).toList();
         return Ring.at("c", epoch, numbers.length, nodes, List.of(new ShardEntry(0, epoch, replicas)));
     }

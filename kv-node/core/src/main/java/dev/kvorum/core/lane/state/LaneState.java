@@ -32,6 +32,7 @@ import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.Hlc;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -485,6 +486,14 @@ public final class LaneState implements ShardOutlook, Host {
     @Override
     public @Nullable NodeId home(int shard) {
         return homes.of(shard);
+    }
+
+    /** A live replica that may reach the node, preferably in a third zone. The node itself if there is none. */
+    public NodeId relayTo(NodeId node, int shard) {
+        return table().row(shard).voters().stream()
+                .filter(view()::isLive)
+                .max(Comparator.comparingInt(replica -> table().zones(List.of(self, replica, node))))
+                .orElse(node);
     }
 
     private void findHomes() {
