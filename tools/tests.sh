@@ -46,7 +46,9 @@ run_tests() {
     awk -F '\t' '{ print "  skipped: " $1 ": " $2 }')
   if [ "$code" -ne 0 ]; then
     say "kvorum $as: failed after $took s."
-    cases_with "$as" '<(failure|error)[ >]' | cut -f 1 | sed "s|^|  again: ./kvorum $as |" >&2
+    again=$as
+    [ "$as" != e2e ] || [ "$KVORUM_E2E_GROUND" = stand-in ] || again="e2e --ground $KVORUM_E2E_GROUND"
+    cases_with "$as" '<(failure|error)[ >]' | cut -f 1 | sed "s|^|  again: ./kvorum $again |" >&2
   elif [ -z "$skipped" ]; then
     say "kvorum $as: all passed in $took s."
   else
