@@ -6,6 +6,7 @@ import dev.kvorum.testkit.LoadDriver;
 import dev.kvorum.testkit.RedisTalk;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -121,7 +122,7 @@ final class OpenLoad implements AutoCloseable {
     private void failed(String operation, IOException why) {
         failedTwice.increment();
         if (failures.size() < MAX_FAILURES_KEPT) {
-            failures.add(operation + ": " + why.getMessage());
+            failures.add(Instant.now() + " " + operation + ": " + why.getMessage());
         }
     }
 
