@@ -101,10 +101,13 @@ public enum Feature {
     TRACKING(20),
 
     /** {@code FLUSHDB} hides the keys of a Redis bucket by a mark in each journal, and leaders delete them later. */
-    CLEARING(20);
+    CLEARING(20),
+
+    /** A leader's publication names an object, which the replica takes from its own copy of the journal. */
+    PUBLICATION_BY_REFERENCE(21);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 20;
+    public static final int KNOWN_LEVEL = 21;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;
