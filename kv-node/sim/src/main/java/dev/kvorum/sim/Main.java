@@ -1,6 +1,9 @@
 package dev.kvorum.sim;
 
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.sim.cost.CalmCluster;
+import dev.kvorum.sim.cost.Figures;
+import dev.kvorum.sim.cost.Workload;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.large.LargeCluster;
@@ -41,7 +44,26 @@ public final class Main {
             case RENEW -> new BugBench(options, out).renew(KeptSeeds.ofCheckout());
             case EXHAUSTIVE -> options.scenario() == Scenario.RING ? searchMove(out) : search(out);
             case LARGE -> resize(options, out);
+            case COSTS -> countCosts(options, out);
         };
+    }
+
+    private static int countCosts(Options options, PrintStream out) {
+        try {
+            var cluster = new CalmCluster(options.firstSeed());
+            out.println(Figures.HEAD);
+            for (Workload row : Workload.named(options.row())) {
+                Figures figures = cluster.measure(options.clients() == 0 ? row : row.withClients(options.clients()));
+                out.println(figures.line());
+                if (!options.row().isEmpty()) {
+                    figures.byType().forEach(out::println);
+                }
+            }
+            return 0;
+        } catch (Violation broken) {
+            out.println(broken.getMessage());
+            return 1;
+        }
     }
 
     private static int resize(Options options, PrintStream out) {

@@ -2,6 +2,7 @@ package dev.kvorum.sim;
 
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.ring.Slots;
+import dev.kvorum.sim.cost.Workload;
 import dev.kvorum.sim.swarm.Scenario;
 import java.util.Arrays;
 import java.util.stream.Collectors;
@@ -17,6 +18,8 @@ import picocli.CommandLine.ParameterException;
  * @param bug name of the only bug to plant, or of a group such as {@code ring}; empty for all of them
  * @param catches how often each bug has to be found; the median number of seeds is reported
  * @param nodes the first size of a large cluster
+ * @param row a part of the names of the rows whose costs are listed by type; empty for the table of all rows
+ * @param clients how many clients send each row's requests; 0 for the row's own number
  */
 record Options(
         Mode mode,
@@ -27,7 +30,9 @@ record Options(
         String bug,
         int catches,
         int nodes,
-        int shards) {
+        int shards,
+        String row,
+        int clients) {
 
     enum Mode {
         /** Run seeds and report failures. */
@@ -44,7 +49,9 @@ record Options(
          */
         EXHAUSTIVE,
         /** Resize one large cluster, and report the costs for its nodes. */
-        LARGE
+        LARGE,
+        /** Count what each kind of request costs in a calm cluster. */
+        COSTS
     }
 
     static final String USAGE = String.join(
@@ -55,6 +62,7 @@ record Options(
             "       sim --renew [--bug NAME] [--seeds COUNT]",
             "       sim --exhaustive [--scenario ring]",
             "       sim --nodes COUNT [--shards COUNT] [--first-seed N]",
+            "       sim --costs [--row NAME] [--clients COUNT] [--first-seed N]",
             "Scenarios (default swarm): "
                     + Arrays.stream(Scenario.values()).map(Scenario::word).collect(Collectors.joining(", ")));
 
@@ -89,7 +97,9 @@ record Options(
                 given.bug,
                 given.catches,
                 given.nodes,
-                given.shards);
+                given.shards,
+                given.row,
+                given.clients);
     }
 
     /** What picocli fills in, in the order of the arguments. */
@@ -104,6 +114,8 @@ record Options(
         private int catches = 1;
         private int nodes;
         private int shards = 4_096;
+        private String row = "";
+        private int clients;
 
         @Option(names = "--renew")
         boolean renews;
@@ -165,6 +177,29 @@ record Options(
             shards = Math.clamp(number("--shards", value, 1), 0, Integer.MAX_VALUE);
             if (Integer.bitCount(shards) != 1 || shards > Slots.COUNT) {
                 throw new IllegalArgumentException("--shards is a power of two up to " + Slots.COUNT);
+            }
+        }
+
+        @Option(names = "--costs")
+        void countCosts(boolean isAsked) {
+            mode = isAsked ? Mode.COSTS : mode;
+        }
+
+        @Option(names = "--row")
+        void setRow(String value) {
+            mode = Mode.COSTS;
+            row = value;
+            if (Workload.named(value).isEmpty()) {
+                throw new IllegalArgumentException("no row has \"" + value + "\" in its name; --costs lists them");
+            }
+        }
+
+        @Option(names = "--clients")
+        void setClients(String value) {
+            mode = Mode.COSTS;
+            clients = Math.clamp(number("--clients", value, 1), 0, Integer.MAX_VALUE);
+            if (clients > Workload.MAX_CLIENTS) {
+                throw new IllegalArgumentException("--clients is at most " + Workload.MAX_CLIENTS);
             }
         }
 

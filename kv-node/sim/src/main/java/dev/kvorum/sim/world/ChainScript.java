@@ -16,13 +16,21 @@ import java.util.List;
  * The script engine of simulated nodes. The script with the empty text reads its declared key and two undeclared ones,
  * each chosen among its further arguments by the value before. Unless its first argument is empty, it appends that to
  * the first and the last of them. It answers with the three names and their former values. It uses each key in the
- * {@linkplain Databases database} that its name says. Any other text is a pattern for {@link #toggle}.
+ * {@linkplain Databases database} that its name says. Any other text but a {@link #TRANSFER} is a pattern for
+ * {@link #toggle}.
  */
-final class ChainScript implements ScriptEngine, ScriptTexts {
+public final class ChainScript implements ScriptEngine, ScriptTexts {
+    /** A text that ends like this does what it says. */
+    public static final String TRANSFER = "redis.call('DECR', KEYS[1]) return redis.call('INCR', KEYS[2])";
+
     static final Scripts SCRIPTS = new Scripts(new ChainScript(), new ChainScript(), () -> false);
 
     @Override
     public Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
+        if (new String(text, UTF_8).endsWith(TRANSFER)) {
+            caller.call(Words.of("DECR", new String(keys.getFirst(), UTF_8)));
+            return caller.call(Words.of("INCR", new String(keys.getLast(), UTF_8)));
+        }
         if (text.length > 0) {
             return toggle(new String(text, UTF_8), new String(arguments.getFirst(), UTF_8), caller);
         }

@@ -61,6 +61,9 @@ public final class Disk {
     /** Writes that can be read already, of which the lanes have yet to hear. */
     private final ArrayDeque<Write> written = new ArrayDeque<>();
 
+    /** The writes of notes that wait for the next batch. */
+    private final List<Action> queuedNotes = new ArrayList<>();
+
     private final ArrayDeque<Write> unsynced = new ArrayDeque<>();
     private final Contents visible = new Contents();
     private final TreeMap<Key, byte[]> durable = new TreeMap<>(Key.STORE_ORDER);
@@ -260,6 +263,16 @@ public final class Disk {
         if (node.has(ShellFlaw.STORED_BEFORE_SYNC)) {
             node.later(10, () -> write.asker().step(new ReplicationInput.Stored(write.storeId())));
         }
+        wake();
+    }
+
+    /** Runs the action when the next batch is synced. Only for a steady world, whose disks do not fail. */
+    void shareNextSync(Action then) {
+        queuedNotes.add(then);
+        wake();
+    }
+
+    private void wake() {
         if (!busy) {
             busy = true;
             node.later(dice.between(5L, 50L), this::commit);
@@ -292,7 +305,9 @@ public final class Disk {
     private void commit() {
         List<Write> batch = new ArrayList<>(queue);
         queue.clear();
-        if (batch.isEmpty()) {
+        List<Action> ofNotes = List.copyOf(queuedNotes);
+        queuedNotes.clear();
+        if (batch.isEmpty() && ofNotes.isEmpty()) {
             busy = false;
             return;
         }
@@ -306,8 +321,9 @@ public final class Disk {
         }
         batch.forEach(this::write);
         written.addAll(batch);
-        boolean sync = batch.stream().anyMatch(write -> write.durability() == Durability.FSYNC);
+        boolean sync = !ofNotes.isEmpty() || batch.stream().anyMatch(write -> write.durability() == Durability.FSYNC);
         long tookUs = sync ? syncUs() : 20;
+        ofNotes.forEach(then -> node.later(tookUs, then));
         node.later(tookUs, () -> onWritten(batch, sync));
         if (sync && surprise != null) {
             node.world().schedule().after(dice.between(0L, tookUs), surprise);
@@ -340,6 +356,7 @@ public final class Disk {
         }
         if (sync) {
             sync();
+            node.world().witness().onBatchSynced();
         }
         finish();
     }

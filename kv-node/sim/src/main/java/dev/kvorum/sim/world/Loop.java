@@ -93,7 +93,8 @@ public final class Loop implements LaneLoop.Shell {
         data.machines().forEach(machine -> machine.paceBy(background));
         data.machines().forEach(machine -> machine.chargeTo(workers));
         data.chargeTo(workers);
-        if (world.settings().flaws().equals(WorldSettings.Flaws.NONE)) { // no planted bug needs spent turns
+        // No planted bug needs spent turns.
+        if (world.settings().flaws().equals(WorldSettings.Flaws.NONE) && !world.isSteady()) {
             var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
             data.machines().forEach(machine -> machine.scheduleBy(turns));
         }
@@ -290,6 +291,7 @@ public final class Loop implements LaneLoop.Shell {
 
     @Override
     public void perform(ReplicationEffect effect) {
+        world.witness().onEffect(effect);
         switch (effect) {
             case ReplicationEffect.Send(var to, ReplicationMessage message) -> send(to, message);
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
@@ -455,7 +457,9 @@ public final class Loop implements LaneLoop.Shell {
         if (node.links().reaches(peer, to)) {
             clocks.before(to, message, node.broker().clock(), node.broker());
             world.costs().onSent(node.index(), Costs.Part.LANES, 1, 0);
+            int formerBytes = frames[peer].sizeBytes();
             frames[peer].add(message);
+            world.witness().onEncoded(message, frames[peer].sizeBytes() - formerBytes);
             unsent.set(peer);
         }
     }

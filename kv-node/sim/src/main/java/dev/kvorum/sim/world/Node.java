@@ -240,7 +240,7 @@ public final class Node implements Victim {
 
     /** The time until a loop's next tick. Most come later than the server's, which makes runs much cheaper. */
     long tickUs() {
-        return dice.of(10_000, 25_000, 25_000, 40_000);
+        return world.isSteady() ? dice.between(10_000, 11_000) : dice.of(10_000, 25_000, 25_000, 40_000);
     }
 
     /** How long it takes to hand something from one event loop of the node to another, in µs. */
@@ -266,7 +266,7 @@ public final class Node implements Victim {
         return startedMs + world.schedule().nowMs();
     }
 
-    long wallMs() {
+    public long wallMs() {
         return clock.wallMs(world.schedule().nowMs());
     }
 
@@ -552,7 +552,7 @@ public final class Node implements Victim {
     void reply(long requestId, ClientReply reply) {
         Consumer<@Nullable ClientReply> client = callers.remove(requestId);
         if (client != null) {
-            world.schedule().after(world.network().delayUs(), () -> client.accept(reply));
+            world.schedule().after(world.isSteady() ? 50 : world.network().delayUs(), () -> client.accept(reply));
         }
     }
 

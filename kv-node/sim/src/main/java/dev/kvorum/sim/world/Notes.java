@@ -9,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.lane.state.Horizons;
 import dev.kvorum.core.leader.journal.KeptJournal;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,9 +45,7 @@ final class Notes {
 
     private void write(ReplicationEffect.WriteNotes write, boolean isJournal, Consumer<OfNotes> out) {
         write.notes().stream().filter(note -> note.name()[0] == Note.HORIZON).forEach(highest::restore);
-        long nowUs = node.world().schedule().nowUs();
-        busyUntilUs = Math.max(busyUntilUs, nowUs + disk.syncUs());
-        node.later(busyUntilUs - nowUs, () -> {
+        afterSync(() -> {
             if ((disk.ailments.room == Room.NONE && !isJournal) || disk.ailments.broken) {
                 out.accept(new NotesFailed(write.id()));
                 return;
@@ -62,6 +61,17 @@ final class Notes {
             }
             node.later(200, () -> out.accept(new NotesWritten(write.id())));
         });
+    }
+
+    /** Most runs sync notes apart from objects, so that either may overtake the other. */
+    private void afterSync(Action then) {
+        if (node.world().isSteady()) {
+            disk.shareNextSync(then);
+            return;
+        }
+        long nowUs = node.world().schedule().nowUs();
+        busyUntilUs = Math.max(busyUntilUs, nowUs + disk.syncUs());
+        node.later(busyUntilUs - nowUs, then);
     }
 
     private void showJournal(int shard) {

@@ -55,6 +55,15 @@ public interface Witness {
     /** Called when a lane sends a message. */
     default void onSent(Node node, int to, ReplicationMessage message) {}
 
+    /** Called when a message for another node has added so many bytes to a frame. */
+    default void onEncoded(ReplicationMessage message, int bytes) {}
+
+    /** Called with each effect of a lane, before it is performed. */
+    default void onEffect(ReplicationEffect effect) {}
+
+    /** Called when a node's committer has synced a batch. */
+    default void onBatchSynced() {}
+
     /** Called when a leader sends a message about a transaction to the leader of this slot, on whichever node. */
     default void onRequest(Node node, int slot, TransactionMessage message) {}
 

@@ -44,14 +44,22 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
     Workers(Node node, SplittableRandom luck) {
         this.node = node;
         this.luck = luck;
-        this.cachedQuarters = luck.nextInt(5);
-        this.isTight = cachedQuarters % 2 == 0;
-        this.pageBytes = PAGE_BYTES[luck.nextInt(PAGE_BYTES.length)];
-        this.spillBytes = SPILL_BYTES[luck.nextInt(SPILL_BYTES.length)];
+        boolean isAmple = node.world().isSteady();
+        this.cachedQuarters = isAmple ? 4 : luck.nextInt(5);
+        this.isTight = !isAmple && cachedQuarters % 2 == 0;
+        this.pageBytes = PAGE_BYTES[isAmple ? 0 : luck.nextInt(PAGE_BYTES.length)];
+        this.spillBytes = SPILL_BYTES[isAmple ? 0 : luck.nextInt(SPILL_BYTES.length)];
     }
 
     /** The task reads the store at some moment between its start and its end. */
     void run(WorkerTask task, Action then) {
+        if (node.world().isSteady()) {
+            node.later(TASK_US[0], () -> {
+                task.run(this);
+                then.run();
+            });
+            return;
+        }
         // A listing reads a page in each shard, and holds up all writes meanwhile.
         long us = task.isBrief() || (task instanceof RangeScan && luck.nextInt(SLOW_SCAN_EVERY) > 0)
                 ? TASK_US[luck.nextInt(BRIEF_TASKS)]
@@ -106,7 +114,7 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
     public long copyBytes() {
         WorldSettings.Area area = node.world().settings().flaws().area();
         boolean isScarce = area == WorldSettings.Area.COPIES || (area == WorldSettings.Area.NONE && cachedQuarters > 1);
-        return isScarce ? 0 : NodeMemory.super.copyBytes();
+        return isScarce && !node.world().isSteady() ? 0 : NodeMemory.super.copyBytes();
     }
 
     @Override

@@ -70,6 +70,7 @@ public final class World extends SimulatedWorld {
     private final TreeMap<String, Integer> hosts = new TreeMap<>();
     private final EnumMap<Event, Integer> counts = new EnumMap<>(Event.class);
     private boolean mayLackHints;
+    private boolean isSteady;
     private long volumeLostUs;
     private long leastTaskUs;
     private int outlierWaitMs;
@@ -332,6 +333,18 @@ public final class World extends SimulatedWorld {
     /** Lets the processes that start from now on step back, at first for this time. Most runs save those pings. */
     public void detectOutliers(int firstWaitMs) {
         outlierWaitMs = firstWaitMs;
+    }
+
+    /**
+     * Lets the nodes behave like servers with time and memory to spare, so that costs can be counted. They tick on
+     * time, their notes share the syncs of their objects, and their clients are beside them. Call it before any starts.
+     */
+    public void becomeSteady() {
+        isSteady = true;
+    }
+
+    boolean isSteady() {
+        return isSteady;
     }
 
     int outlierWaitMs() {
