@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
@@ -31,10 +32,15 @@ final class AgreementChecker {
 
     private final Map<Question, Offered> offered = new HashMap<>();
 
+    /** The objects that were sent by reference, by their digests. */
+    private final Map<Long, KvObject> referenced = new HashMap<>();
+
     /** The plain write, read or answer that the message stands for. The other checkers know only those. */
-    static ReplicationMessage plain(ReplicationMessage message) {
+    ReplicationMessage plain(ReplicationMessage message) {
         return switch (message) {
             case HashedWrite hashed -> hashed.write();
+            case WriteByReference(HashedWrite hashed, long digest) ->
+                hashed.with(Objects.requireNonNull(referenced.get(digest))).write();
             case HashedRead hashed -> hashed.read();
             case Same same -> new ReadAnswer(same.id(), same.epoch(), 0, null);
             default -> message;
@@ -42,7 +48,12 @@ final class AgreementChecker {
     }
 
     void onSent(Node node, int to, ReplicationMessage message) {
-        if (message instanceof HashedWrite hashed) {
+        if (message instanceof WriteByReference named) {
+            KvObject object = node.disk().newest(named.key());
+            Violation.unless(object.digest() == named.digest(), "rule 30: %s does not store %s", node, named);
+            referenced.put(named.digest(), object);
+            onSent(node, to, named.hashed());
+        } else if (message instanceof HashedWrite hashed) {
             requireTrue(node, SlotRange.ofSlot(hashed.write().key().slot()), hashed.slotHash() ^ hashed.hashChange());
         } else if (message instanceof HashedRead hashed) {
             offered.computeIfAbsent(

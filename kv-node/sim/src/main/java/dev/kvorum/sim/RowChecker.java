@@ -184,7 +184,7 @@ final class RowChecker {
     private static void requireHeld(Node node, Sent write) {
         boolean isHeld = node.decided().loss(write.shard) != Loss.ACCEPTED
                 || node.disk().isDurable(write.first.key(), write.first.object())
-                || (write.first.durability() != Durability.FSYNC
+                || (write.first.durability() == Durability.OS
                         && node.disk().newest(write.first.key()).equals(write.first.object()))
                 || write.acknowledged.keySet().stream()
                         .map(node::idAt)

@@ -449,8 +449,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public void onReceived(Node node, int from, ReplicationMessage received) {
-        ReplicationMessage message =
-                received instanceof HandOver hint ? hint.write() : AgreementChecker.plain(received);
+        ReplicationMessage message = received instanceof HandOver hint ? hint.write() : agreement.plain(received);
         fences.onReceived(node, from, message);
         rows.onReceived(node, from, message);
         if (world.trail().tells() && !isProbe(message)) {
@@ -461,7 +460,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onSent(Node node, int to, ReplicationMessage sent) {
         agreement.onSent(node, to, sent);
-        ReplicationMessage message = AgreementChecker.plain(sent);
+        ReplicationMessage message = agreement.plain(sent);
         fences.onSent(node, to, message);
         rows.onSent(node, to, message);
         copies.onSent(node, to, message);

@@ -237,6 +237,11 @@ public final class NodeStorage implements AutoCloseable {
         reader.each(family, from, to, visitor);
     }
 
+    /** See {@link Committer#hurry}. */
+    public void hurry() {
+        committer.hurry();
+    }
+
     /** Wakes the committer, so that it writes the queued operations. */
     public void wake() {
         committer.wake();

@@ -152,7 +152,7 @@ public final class Explanations {
                     propose.shard(),
                     one -> one.onMajorityAsked(
                             to, id, propose.journal().term(), propose.journal().round()));
-        } else if (message instanceof ProposePart(long _, int shard, var part)) {
+        } else if (message instanceof ProposePart(long _, int shard, var part, var _)) {
             tell(shard, one -> one.onMajorityAsked(to, id, part.term(), part.round()));
         } else if (message instanceof Confirm confirm) {
             for (ShardTerm asked : confirm.terms()) {

@@ -110,6 +110,11 @@ final class ChangeLogs implements Leading.Listener {
         }
     }
 
+    @Override
+    public boolean awaitsChanges(int shard) {
+        return byShardAndBucket.containsKey(shard);
+    }
+
     /** Takes from the largest logs first, and leaves room for some rounds. */
     private void trim() {
         for (int each = MAX_BYTES / 2; bytes > MAX_BYTES * 3 / 4; each /= 2) {

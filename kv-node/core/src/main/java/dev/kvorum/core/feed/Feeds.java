@@ -86,6 +86,11 @@ final class Feeds implements Leading.Listener {
         }
     }
 
+    @Override
+    public boolean awaitsChanges(int shard) {
+        return byShard.containsKey(shard);
+    }
+
     /** Their watches then subscribe again, and meet the mark. */
     @Override
     public void onCleared(int shard, int bucket) {

@@ -6,7 +6,10 @@ import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.RangeHash;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
+import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +20,7 @@ final class AgreementCodec {
     private static final int HASHED_WRITE = 26;
     private static final int HASHED_READ = 27;
     private static final int SAME = 28;
+    private static final int WRITE_BY_REFERENCE = 88;
 
     private AgreementCodec() {}
 
@@ -25,7 +29,12 @@ final class AgreementCodec {
             case HashedWrite hashed -> {
                 ReplicationCodec.writeReplica(
                         hashed.write(), out.putByte(HASHED_WRITE).putLong(hashed.id()));
-                out.putLong(hashed.slotHash()).putLong(hashed.hashChange()).putVar(hashed.deletedBytes());
+                writeHashes(hashed, out);
+            }
+            case WriteByReference(HashedWrite hashed, long digest) -> {
+                ReplicationCodec.writeWithoutObject(
+                        hashed.write(), out.putByte(WRITE_BY_REFERENCE).putLong(hashed.id()));
+                writeHashes(hashed, out).putLong(digest);
             }
             case HashedRead hashed -> {
                 ReplicationCodec.writeRead(
@@ -39,13 +48,22 @@ final class AgreementCodec {
 
     static ReplicationMessage read(int kind, long id, WireReader in) {
         return switch (kind) {
-            case HASHED_WRITE ->
-                new HashedWrite(
-                        ReplicationCodec.readWriteReplica(id, in), in.getLong(), in.getLong(), (int) in.getVar());
+            case HASHED_WRITE -> readHashes(ReplicationCodec.readWriteReplica(id, in), in);
+            case WRITE_BY_REFERENCE ->
+                new WriteByReference(
+                        readHashes(ReplicationCodec.readWriteReplica(id, in, _ -> KvObject.ABSENT), in), in.getLong());
             case HASHED_READ -> new HashedRead(ReplicationCodec.readReadReplica(id, in), in.getLong(), readRange(in));
             case SAME -> new Same(id, in.getVar(), in.getEnum(Scope.values()));
             default -> LeaderCodec.read(kind, id, in);
         };
+    }
+
+    private static WireWriter writeHashes(HashedWrite hashed, WireWriter out) {
+        return out.putLong(hashed.slotHash()).putLong(hashed.hashChange()).putVar(hashed.deletedBytes());
+    }
+
+    private static HashedWrite readHashes(WriteReplica write, WireReader in) {
+        return new HashedWrite(write, in.getLong(), in.getLong(), (int) in.getVar());
     }
 
     private static void writeRange(@Nullable RangeHash range, WireWriter out) {

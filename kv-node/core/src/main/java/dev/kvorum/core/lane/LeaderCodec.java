@@ -18,6 +18,7 @@ import dev.kvorum.core.lane.LeaderMessage.Unconfirmed;
 import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.RequestCodec;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.Slots;
@@ -48,6 +49,9 @@ final class LeaderCodec {
     private static final int LAGGING = 73;
     private static final int PROLONGED = 74;
     private static final int RELEASE_WITH_OPEN = 69;
+    private static final int DEFERRED_PROPOSE = 85;
+    private static final int DEFERRED_PROPOSE_PART = 86;
+    private static final int SYNC_DEFERRED = 87;
 
     private LeaderCodec() {}
 
@@ -59,12 +63,11 @@ final class LeaderCodec {
                 journal.writeRest(journal.write(term.write(begin(kind, id, shard, out))))
                         .putLong(leastTime);
             }
-            case Propose(long id, int shard, Journal journal) -> {
-                int kind = kindFor(journal, PROPOSE, PROPOSE_WITH_SENDERS, PROPOSE_WITH_PATCHES);
-                journal.writeRest(journal.write(begin(kind, id, shard, out)));
-            }
-            case ProposePart(long id, int shard, PartialRound part) ->
-                begin(PROPOSE_PART, id, shard, out).putBytes(part.changes());
+            case Propose propose -> writePropose(propose, out);
+            case ProposePart(long id, int shard, PartialRound part, Durability durability) ->
+                begin(durability == Durability.DEFERRED ? DEFERRED_PROPOSE_PART : PROPOSE_PART, id, shard, out)
+                        .putBytes(part.changes());
+            case LeaderMessage.SyncDeferred(long id) -> out.putByte(SYNC_DEFERRED).putLong(id);
             case Lagging(long id, int shard, Term term) -> term.write(begin(LAGGING, id, shard, out));
             case LeaderMessage.Prolonged(long id, int totalMs) ->
                 out.putByte(PROLONGED).putLong(id).putVar(totalMs);
@@ -104,6 +107,10 @@ final class LeaderCodec {
                 new Promised(id, in.getShort(), Term.read(in), readWithPatches(in), in.getLong());
             case PROPOSE_WITH_PATCHES -> new Propose(id, in.getShort(), readWithPatches(in));
             case PROPOSE_PART -> new ProposePart(id, in.getShort(), PartialRound.read(in.getBytes()));
+            case DEFERRED_PROPOSE -> readDeferred(id, in);
+            case DEFERRED_PROPOSE_PART ->
+                new ProposePart(id, in.getShort(), PartialRound.read(in.getBytes()), Durability.DEFERRED);
+            case SYNC_DEFERRED -> new LeaderMessage.SyncDeferred(id);
             case LAGGING -> new Lagging(id, in.getShort(), Term.read(in));
             case PROLONGED -> new LeaderMessage.Prolonged(id, (int) in.getVar());
             case INQUIRY -> new Inquiry(id, NodeId.read(in), in.getLong(), readSlot(in), Term.read(in));
@@ -122,6 +129,23 @@ final class LeaderCodec {
                         id, SlotRange.read(in), Term.read(in), Term.read(in), in.getVar(), in.getByte(), in.getByte());
             default -> UpkeepCodec.read(kind, id, in);
         };
+    }
+
+    private static void writePropose(Propose propose, WireWriter out) {
+        Journal journal = propose.journal();
+        if (propose.durability() == Durability.DEFERRED) {
+            byte[] bytes = journal.writeRest(journal.write(new WireWriter(journal.sizeBytes()))).toBytes();
+            begin(DEFERRED_PROPOSE, propose.id(), propose.shard(), out).putBytes(bytes);
+        } else {
+            int kind = kindFor(journal, PROPOSE, PROPOSE_WITH_SENDERS, PROPOSE_WITH_PATCHES);
+            journal.writeRest(journal.write(begin(kind, propose.id(), propose.shard(), out)));
+        }
+    }
+
+    private static Propose readDeferred(long id, WireReader in) {
+        int shard = in.getShort();
+        var journal = new WireReader(in.getBytes());
+        return new Propose(id, shard, Journal.read(journal).readRest(journal), Durability.DEFERRED);
     }
 
     private static int kindFor(Journal journal, int plain, int withSenders, int withPatches) {

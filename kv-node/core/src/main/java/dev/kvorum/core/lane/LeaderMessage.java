@@ -2,6 +2,7 @@ package dev.kvorum.core.lane;
 
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.List;
@@ -20,7 +21,11 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
     record Promised(long id, int shard, Term term, Journal journal, long leastTime) implements LeaderMessage {}
 
     /** Asks a replica to keep this journal in place of an earlier one. */
-    record Propose(long id, int shard, Journal journal) implements LeaderMessage {
+    record Propose(long id, int shard, Journal journal, Durability durability) implements LeaderMessage {
+        public Propose(long id, int shard, Journal journal) {
+            this(id, shard, journal, Durability.FSYNC);
+        }
+
         @Override
         public long valueBytes() {
             return journal.sizeBytes();
@@ -28,13 +33,20 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
     }
 
     /** Asks a replica to add a round to its journal. Needs feature level 13. */
-    record ProposePart(long id, int shard, PartialRound part) implements LeaderMessage {
+    record ProposePart(long id, int shard, PartialRound part, Durability durability) implements LeaderMessage {
+        public ProposePart(long id, int shard, PartialRound part) {
+            this(id, shard, part, Durability.FSYNC);
+        }
+
 
         @Override
         public long valueBytes() {
             return part.changes().length;
         }
     }
+
+    /** Tells a replica that a request now waits for the sender's deferred writes. Needs feature level 21. */
+    record SyncDeferred(long id) implements LeaderMessage {}
 
     /** Answer to {@link ProposePart}: the replica lacks the round before it, and needs the whole journal. */
     record Lagging(long id, int shard, Term term) implements LeaderMessage {}

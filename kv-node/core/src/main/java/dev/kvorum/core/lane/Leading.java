@@ -95,6 +95,11 @@ public interface Leading {
 
         void onTermEnded(int shard);
 
+        /** Whether a client may be waiting to hear of the shard's changes, so that none is deferred. */
+        default boolean awaitsChanges(int shard) {
+            return false;
+        }
+
         /**
          * A new mark for this bucket number is decided, and nothing after it is published yet. The listener must not
          * call the leader now, except for its {@link #ownStore}.

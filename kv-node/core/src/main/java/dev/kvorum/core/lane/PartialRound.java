@@ -1,8 +1,12 @@
 package dev.kvorum.core.lane;
 
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /**
  * A round that adds to the journal of the round before it. Replicas only keep it, so it stays encoded.
@@ -34,6 +38,20 @@ public record PartialRound(Term term, long round, long published, byte[] changes
             throw new MalformedException("round " + round + " says that round " + published + " is published");
         }
         return new PartialRound(term, round, published, changes);
+    }
+
+    /** Shows the objects without decoding or copying them. */
+    public void forEachObject(BiConsumer<Key, Supplier<KvObject>> visitor) {
+        WireReader in = new WireReader(changes);
+        Term.read(in);
+        in.getVar();
+        in.skip(Long.BYTES);
+        for (int left = in.getCount(Integer.BYTES); left > 0; left--) {
+            Key key = Key.read(in);
+            WireReader object = in.copy();
+            in.skip(in.getCount(1));
+            visitor.accept(key, () -> KvObject.decode(object.copy().getBytes()));
+        }
     }
 
     public Journal decode() {

@@ -31,6 +31,7 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The binary form of {@link ReplicationMessage}: one byte for the kind, the id, then the fields in order. */
@@ -113,11 +114,12 @@ public final class ReplicationCodec {
     }
 
     static void writeReplica(WriteReplica write, WireWriter out) {
-        out.putVar(write.epoch());
-        write.key().write(out);
-        out.putEnum(write.durability())
-                .putVar(write.remainingMs())
-                .putBytes(write.object().encode());
+        writeWithoutObject(write, out).putBytes(write.object().encode());
+    }
+
+    static WireWriter writeWithoutObject(WriteReplica write, WireWriter out) {
+        write.key().write(out.putVar(write.epoch()));
+        return out.putEnum(write.durability()).putVar(write.remainingMs());
     }
 
     /**
@@ -173,11 +175,15 @@ public final class ReplicationCodec {
     }
 
     static WriteReplica readWriteReplica(long id, WireReader in) {
+        return readWriteReplica(id, in, rest -> KvObject.decode(rest.getBytes()));
+    }
+
+    static WriteReplica readWriteReplica(long id, WireReader in, Function<WireReader, KvObject> object) {
         long epoch = in.getVar();
         Key key = Key.read(in);
         Durability durability = in.getEnum(Durability.values());
         int remainingMs = (int) in.getVar();
-        return new WriteReplica(id, epoch, key, KvObject.decode(in.getBytes()), durability, remainingMs);
+        return new WriteReplica(id, epoch, key, object.apply(in), durability, remainingMs);
     }
 
     private static WireWriter begin(int kind, ReplicationMessage message, WireWriter out) {

@@ -100,7 +100,14 @@ public sealed interface ReplicationEffect {
      * Like {@link WriteNotes}, for notes of the kind {@link Note#JOURNAL}. They are written in order,
      * and also on a nearly full disk, because without an election a shard could not even be read.
      */
-    record WriteJournals(long id, List<Note> notes) implements OfNotes {}
+    record WriteJournals(long id, List<Note> notes, Durability durability) implements OfNotes {
+        public WriteJournals(long id, List<Note> notes) {
+            this(id, notes, Durability.FSYNC);
+        }
+    }
+
+    /** Stop holding back the {@link Durability#DEFERRED} writes that were emitted so far, because somebody waits. */
+    record SyncDeferred() implements ReplicationEffect {}
 
     /** Answer with {@link ReplicationInput.Resumed} after the inputs that are waiting now. */
     record Resume(long id) implements ReplicationEffect {}

@@ -37,6 +37,8 @@ public sealed interface ReplicationMessage {
                 new ReadReplica(id, epoch, key, detail, left(remainingMs, ageMs));
             case HashedWrite(WriteReplica write, long slotHash, long hashChange, int deletedBytes) ->
                 new HashedWrite((WriteReplica) write.aged(ageMs), slotHash, hashChange, deletedBytes);
+            case WriteByReference(HashedWrite hashed, long digest) ->
+                new WriteByReference((HashedWrite) hashed.aged(ageMs), digest);
             case HashedRead(ReadReplica read, long slotHash, var shard) ->
                 new HashedRead((ReadReplica) read.aged(ageMs), slotHash, shard);
             case Same _, Forwarded _, WriteAck _, ReadAnswer _, OfLeader _ -> this;
@@ -181,6 +183,33 @@ public sealed interface ReplicationMessage {
         @Override
         public long id() {
             return write.id();
+        }
+
+        public HashedWrite with(KvObject object) {
+            var other =
+                    new WriteReplica(id(), write.epoch(), write.key(), object, write.durability(), write.remainingMs());
+            return new HashedWrite(other, slotHash, hashChange, deletedBytes);
+        }
+    }
+
+    /**
+     * A leader's write of an object that the replica has in its journal. Needs feature level 21. A replica that does
+     * not find the object there refuses with {@link Refused.Reason#NOT_COMPLETE}, and then gets it whole.
+     *
+     * @param hashed has {@link KvObject#ABSENT} in place of the object
+     */
+    record WriteByReference(HashedWrite hashed, long digest) implements Agreeing {
+        public static WriteByReference of(HashedWrite whole) {
+            return new WriteByReference(whole.with(KvObject.ABSENT), whole.write().object().digest());
+        }
+
+        @Override
+        public long id() {
+            return hashed.id();
+        }
+
+        public Key key() {
+            return hashed.write().key();
         }
     }
 

@@ -5,7 +5,16 @@ public enum Durability {
     /** When the operating system has the write: it survives a crash of the process, but not of the machine. */
     OS,
     /** When the write is synced to disk: it survives a crash of the machine. */
-    FSYNC;
+    FSYNC,
+
+    /**
+     * Like {@link #FSYNC}, but no client waits for the write. So the disk holds it back for up to {@link #DEFERRED_MS},
+     * and the next other write shares its sync instead of queueing behind it. Only leaders ask for this.
+     */
+    DEFERRED;
+
+    /** Well below the time after which a leader repeats a message. */
+    public static final int DEFERRED_MS = 20;
 
     public static Durability parse(String text) {
         return switch (text) {
@@ -19,7 +28,7 @@ public enum Durability {
     public String toString() {
         return switch (this) {
             case OS -> "os";
-            case FSYNC -> "fsync";
+            case FSYNC, DEFERRED -> "fsync";
         };
     }
 }

@@ -104,7 +104,9 @@ public enum Feature {
     CLEARING(20),
 
     /** A leader's publication names an object, which the replica takes from its own copy of the journal. */
-    PUBLICATION_BY_REFERENCE(21);
+    PUBLICATION_BY_REFERENCE(21),
+    /** A leader's writes for which no client waits share the sync of a later write. */
+    DEFERRED_SYNCS(21);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 21;

@@ -528,7 +528,7 @@ final class ThreeLanes {
             case ReplicationEffect.ReadHashes(long id, List<SlotRange> ranges) ->
                 tell(node, new ReplicationInput.HashesRead(id, disk.tree.hashes(ranges)));
             case Store store -> tell(node, store(disk, store));
-            case ReplicationEffect.WriteJournals(long id, List<Note> notes) -> {
+            case ReplicationEffect.WriteJournals(long id, List<Note> notes, var _) -> {
                 disk.writes++;
                 if (!disk.refusesNotes) {
                     notes.forEach(note ->

@@ -448,6 +448,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.Load(long loadId, Key key) -> store().load(loadId, key);
             case ReplicationEffect.WriteNotes write -> store().notes.write(write);
             case ReplicationEffect.WriteJournals write -> store().notes.write(write);
+            case ReplicationEffect.SyncDeferred _ -> store().syncDeferred();
             case ReplicationEffect.Resume(long id) -> outbox.beforeFlush(() -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.RunOnWorker(long id, var task) ->
                 Objects.requireNonNull(programs).run(id, task);

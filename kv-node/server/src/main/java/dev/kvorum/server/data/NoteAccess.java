@@ -44,15 +44,15 @@ final class NoteAccess implements CommitListener {
     }
 
     void write(ReplicationEffect.WriteNotes write) {
-        onQueued(write.id(), storage.queue(op(write.id(), write.notes())));
+        onQueued(write.id(), storage.queue(op(write.id(), write.notes(), Durability.FSYNC)));
     }
 
     void write(ReplicationEffect.WriteJournals write) {
-        onQueued(write.id(), storage.queueAnyway(op(write.id(), write.notes())));
+        onQueued(write.id(), storage.queueAnyway(op(write.id(), write.notes(), write.durability())));
     }
 
-    private WriteOp op(long id, List<Note> notes) {
-        return new WriteOp(StoreNotes.change(notes), Durability.FSYNC, id, this);
+    private WriteOp op(long id, List<Note> notes, Durability durability) {
+        return new WriteOp(StoreNotes.change(notes), durability, id, this);
     }
 
     private void onQueued(long id, Submitted result) {

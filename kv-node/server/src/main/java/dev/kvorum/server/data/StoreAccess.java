@@ -138,6 +138,11 @@ final class StoreAccess {
         wakeSoon();
     }
 
+    void syncDeferred() {
+        storage.hurry();
+        wakeSoon();
+    }
+
     void drop(ReplicationEffect.Drop drop) {
         new SlotDeletion(drop, cache, loop).begin(storage);
     }

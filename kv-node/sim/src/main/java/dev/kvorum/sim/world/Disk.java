@@ -64,6 +64,15 @@ public final class Disk {
     /** The writes of notes that wait for the next batch. */
     private final List<Action> queuedNotes = new ArrayList<>();
 
+    /** Begins the deferred writes of notes. */
+    private final List<Action> deferredNotes = new ArrayList<>();
+
+    /** So many writes at the end of the queue are deferred. */
+    private int deferredWrites;
+
+    /** How often a deferral has ended. */
+    private long deferrals;
+
     private final ArrayDeque<Write> unsynced = new ArrayDeque<>();
     private final Contents visible = new Contents();
     private final TreeMap<Key, byte[]> durable = new TreeMap<>(Key.STORE_ORDER);
@@ -263,7 +272,44 @@ public final class Disk {
         if (node.has(ShellFlaw.STORED_BEFORE_SYNC)) {
             node.later(10, () -> write.asker().step(new ReplicationInput.Stored(write.storeId())));
         }
-        wake();
+        if (write.durability() == Durability.DEFERRED) {
+            beginDeferral();
+            deferredWrites++;
+        } else {
+            endDeferral();
+            wake();
+        }
+    }
+
+    /** Runs the action when the next other write comes, or after a while. */
+    void defer(Action writeNotes) {
+        beginDeferral();
+        deferredNotes.add(writeNotes);
+    }
+
+    private void beginDeferral() {
+        if (deferredWrites == 0 && deferredNotes.isEmpty()) {
+            long former = deferrals;
+            node.later(Durability.DEFERRED_MS * 1_000L, () -> {
+                if (deferrals == former) {
+                    endDeferral();
+                }
+            });
+        }
+    }
+
+    void endDeferral() {
+        if (deferredWrites > 0) {
+            wake();
+        }
+        deferredNotes.forEach(Action::run);
+        forgetDeferral();
+    }
+
+    private void forgetDeferral() {
+        deferredNotes.clear();
+        deferredWrites = 0;
+        deferrals++;
     }
 
     /** Runs the action when the next batch is synced. Only for a steady world, whose disks do not fail. */
@@ -303,14 +349,15 @@ public final class Disk {
     }
 
     private void commit() {
+        if (queue.size() <= deferredWrites && queuedNotes.isEmpty()) {
+            busy = false;
+            return;
+        }
+        endDeferral();
         List<Write> batch = new ArrayList<>(queue);
         queue.clear();
         List<Action> ofNotes = List.copyOf(queuedNotes);
         queuedNotes.clear();
-        if (batch.isEmpty() && ofNotes.isEmpty()) {
-            busy = false;
-            return;
-        }
         if (ailments.room == Room.NONE || ailments.broken) {
             failed.addAll(batch);
             node.later(50, this::finish);
@@ -321,7 +368,7 @@ public final class Disk {
         }
         batch.forEach(this::write);
         written.addAll(batch);
-        boolean sync = !ofNotes.isEmpty() || batch.stream().anyMatch(write -> write.durability() == Durability.FSYNC);
+        boolean sync = !ofNotes.isEmpty() || batch.stream().anyMatch(write -> write.durability() != Durability.OS);
         long tookUs = sync ? syncUs() : 20;
         ofNotes.forEach(then -> node.later(tookUs, then));
         node.later(tookUs, () -> onWritten(batch, sync));
@@ -432,6 +479,7 @@ public final class Disk {
     }
 
     private void forgetProcess() {
+        forgetDeferral();
         queue.clear();
         failed.clear();
         written.clear();

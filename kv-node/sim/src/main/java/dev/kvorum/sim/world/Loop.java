@@ -307,6 +307,7 @@ public final class Loop implements LaneLoop.Shell {
                 node.later(node.disk().readUs() + 20 + world.witness().delayUs(scan), () -> scan(scan));
             case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
             case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.SyncDeferred _ -> node.disk().endDeferral();
             case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.Resume(long id) -> node.later(50, () -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.RunOnWorker(long id, var task) ->

@@ -9,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.ReplicationInput.Room;
 import dev.kvorum.core.lane.state.Horizons;
 import dev.kvorum.core.leader.journal.KeptJournal;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
@@ -36,11 +37,18 @@ final class Notes {
     }
 
     void write(ReplicationEffect.WriteNotes write, Consumer<OfNotes> out) {
+        disk.endDeferral();
         write(write, false, out);
     }
 
     void write(ReplicationEffect.WriteJournals write, Consumer<OfNotes> out) {
-        write(new ReplicationEffect.WriteNotes(write.id(), write.notes()), true, out);
+        Action begin = () -> write(new ReplicationEffect.WriteNotes(write.id(), write.notes()), true, out);
+        if (write.durability() == Durability.DEFERRED) {
+            disk.defer(begin);
+        } else {
+            disk.endDeferral();
+            begin.run();
+        }
     }
 
     private void write(ReplicationEffect.WriteNotes write, boolean isJournal, Consumer<OfNotes> out) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The one thread that writes to the database, by group commit. It takes all operations that the event loops have
  * queued, writes them as one batch with at most one sync, and answers each loop with one array. While the disk is idle
- * it never waits for more. So one outstanding write costs one sync, and a thousand cost one sync too.
+ * it never waits for more. So one outstanding write costs one sync, and a thousand cost one sync too. Only {@link
+ * Durability#DEFERRED} operations wait, while nothing else is queued.
  *
  * <p>After a failed write nothing is written any more, because after a failed sync nobody knows what the disk holds.
  * That batch and all operations that are still queued are answered with {@code failed}. An {@link Error} counts as a
@@ -30,9 +32,15 @@ public final class Committer implements AutoCloseable {
 
     private static final int QUEUE_CHUNK = 1024;
     private static final long IDLE_LOOK_NANOS = 100_000_000;
+    private static final long DEFERRED_NANOS = Durability.DEFERRED_MS * 1_000_000L;
 
     private final MpscUnboundedVarHandleArrayQueue<WriteOp> queue = new MpscUnboundedVarHandleArrayQueue<>(QUEUE_CHUNK);
     private final AtomicLong queuedBytes = new AtomicLong();
+
+    /** The part of {@link #queuedBytes} that may wait. It rises after them, so a race can only end the wait early. */
+    private final AtomicLong deferredBytes = new AtomicLong();
+
+    private final AtomicBoolean isHurried = new AtomicBoolean();
     private final Gate submitting = new Gate();
     private final CommitSink sink;
     private final DiskSpace space;
@@ -44,6 +52,7 @@ public final class Committer implements AutoCloseable {
     private long number;
     private long takenBytes;
     private volatile boolean parked;
+    private volatile boolean isDeferring;
     private volatile long busySinceNanos = System.nanoTime();
     private volatile long lastSyncNanos;
     private long syncsAtTest = -1;
@@ -126,9 +135,20 @@ public final class Committer implements AutoCloseable {
         // The thread sets parked before its last look at the queue. With this fence, either it sees the operation that
         // was just queued, or the caller sees that it is parked.
         VarHandle.fullFence();
-        if (parked) {
+        if (parked && !(isDeferring && mayDefer())) {
             LockSupport.unpark(thread);
         }
+    }
+
+    /** Ends the wait of the deferred operations that are queued by now. The caller calls {@link #wake}. */
+    public void hurry() {
+        if (deferredBytes.get() > 0) {
+            isHurried.set(true);
+        }
+    }
+
+    private boolean mayDefer() {
+        return deferredBytes.get() == queuedBytes.get() && !isHurried.get() && !stopping;
     }
 
     private Submitted offer(WriteOp op, long limitBytes) {
@@ -139,6 +159,9 @@ public final class Committer implements AutoCloseable {
         if (queuedBytes.addAndGet(bytes) > limitBytes) {
             queuedBytes.addAndGet(-bytes);
             return Submitted.QUEUE_FULL;
+        }
+        if (op.durability() == Durability.DEFERRED) {
+            deferredBytes.addAndGet(bytes);
         }
         queue.offer(op);
         return Submitted.ACCEPTED;
@@ -218,11 +241,28 @@ public final class Committer implements AutoCloseable {
         if (queue.isEmpty()) {
             park();
         } else {
+            defer();
             busySinceNanos = System.nanoTime();
             letOthersQueue();
             commitUnlessExhausted();
         }
         lookAtSpace();
+    }
+
+    /** Waits for an operation that cannot wait, which then shares its sync with those that are queued. */
+    private void defer() {
+        if (mayDefer()) {
+            long endNanos = System.nanoTime() + DEFERRED_NANOS;
+            isDeferring = true;
+            parked = true;
+            for (long left = DEFERRED_NANOS; left > 0 && mayDefer(); left = endNanos - System.nanoTime()) {
+                LockSupport.parkNanos(this, left);
+            }
+            busySinceNanos = System.nanoTime();
+            parked = false;
+            isDeferring = false;
+        }
+        isHurried.set(false);
     }
 
     /** Checks before each batch, because RocksDB must be reopened if it finds no space to begin its next log. */
@@ -338,7 +378,7 @@ public final class Committer implements AutoCloseable {
      * for.
      */
     private Durability fillBatch(WriteOp first) throws IOException {
-        Durability strongest = first.durability();
+        boolean syncs = first.durability() != Durability.OS;
         sink.add(
                 first.change() instanceof Change.Deferred deferred
                         ? deferred.step().run()
@@ -346,9 +386,9 @@ public final class Committer implements AutoCloseable {
         for (WriteOp op = next(); op != null; op = next()) {
             answers.add(take(op));
             sink.add(op.change());
-            strongest = op.durability() == Durability.FSYNC ? Durability.FSYNC : strongest;
+            syncs |= op.durability() != Durability.OS;
         }
-        return strongest;
+        return syncs ? Durability.FSYNC : Durability.OS;
     }
 
     private @Nullable WriteOp next() {
@@ -378,6 +418,9 @@ public final class Committer implements AutoCloseable {
 
     private WriteOp take(WriteOp op) {
         takenBytes += op.queuedBytes();
+        if (op.durability() == Durability.DEFERRED) {
+            deferredBytes.addAndGet(-op.queuedBytes());
+        }
         return op;
     }
 }

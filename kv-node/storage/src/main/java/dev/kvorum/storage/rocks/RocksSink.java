@@ -123,7 +123,7 @@ public final class RocksSink implements CommitSink, AutoCloseable {
             isSealed = true;
         }
         WriteOptions options = switch (durability) {
-            case FSYNC -> synced;
+            case FSYNC, DEFERRED -> synced;
             case OS -> unsynced;
         };
         try (WriteBatch whole = batch.build()) {
@@ -171,7 +171,7 @@ public final class RocksSink implements CommitSink, AutoCloseable {
     @Override
     public void reached(long number, Durability durability) {
         switch (durability) {
-            case FSYNC -> {
+            case FSYNC, DEFERRED -> {
                 volume.commit().reach(number);
                 syncedNumber = number;
             }

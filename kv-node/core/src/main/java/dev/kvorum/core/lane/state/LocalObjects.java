@@ -116,6 +116,7 @@ public final class LocalObjects {
         ClientWrite next;
 
         boolean ended;
+        boolean isDeferred;
 
         Submitted(Key key, KvObject object) {
             this.key = key;
@@ -354,6 +355,14 @@ public final class LocalObjects {
             }
             newest.looks.add(look);
             parkedLooks++;
+            hurry(newest);
+        }
+    }
+
+    private void hurry(Submitted awaited) {
+        if (awaited.isDeferred) {
+            awaited.isDeferred = false;
+            here.emit(new ReplicationEffect.SyncDeferred());
         }
     }
 
@@ -372,6 +381,7 @@ public final class LocalObjects {
 
     private void store(Store store, @Nullable KvObject former, AfterStore after) {
         Submitted entry = new Submitted(store.key(), store.object());
+        entry.isDeferred = store.durability() == Durability.DEFERRED;
         entry.afters.add(after);
         openAfters++;
         submitted.put(store.storeId(), entry);
@@ -405,7 +415,7 @@ public final class LocalObjects {
      * yet. The object is written again only if an earlier write to the disk was not synced or failed.
      */
     public void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
-        if (durability == Durability.FSYNC && newestUnsynced != 0) {
+        if (durability != Durability.OS && newestUnsynced != 0) {
             store(key, object, object, durability, after);
             return;
         }
@@ -415,6 +425,7 @@ public final class LocalObjects {
         } else {
             newest.afters.add(after);
             openAfters++;
+            hurry(newest);
         }
     }
 

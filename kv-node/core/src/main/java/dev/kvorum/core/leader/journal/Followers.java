@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.PartialRound;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 
 /** Sends a leader's rounds to the replicas, itself included, and repeats them for those that lag (rule 18). */
@@ -37,27 +38,27 @@ final class Followers {
         return (following & leadership.majority.of(node)) != 0;
     }
 
-    void propose(Journal whole) {
+    void propose(Journal whole, Durability durability) {
         log.replace(whole);
         lagging = 0;
         retry.begin(here.nowMs(), leadership.lane.unacknowledgedBytes() + rounds.room.journalBytes());
-        sendLast(Majority.ALL);
+        sendLast(Majority.ALL, durability);
     }
 
-    void propose(PartialRound part) {
+    void propose(PartialRound part, Durability durability) {
         log.add(part);
         retry.begin(here.nowMs(), leadership.lane.unacknowledgedBytes() + part.changes().length);
-        sendLast(Majority.ALL);
+        sendLast(Majority.ALL, durability);
     }
 
-    private void sendLast(int replicas) {
+    private void sendLast(int replicas, Durability durability) {
         PartialRound part = log.lastPart();
         long id = here.nextId();
         leadership.send(
                 replicas,
                 part == null
-                        ? new Propose(id, leadership.shard, log.whole())
-                        : new ProposePart(id, leadership.shard, part));
+                        ? new Propose(id, leadership.shard, log.whole(), durability)
+                        : new ProposePart(id, leadership.shard, part, durability));
     }
 
     /** Returns the replicas that have accepted this round or a later one. */
@@ -95,7 +96,7 @@ final class Followers {
             }
         }
         if (behind != 0 && retry.fires(here.nowMs())) {
-            sendLast(behind);
+            sendLast(behind, Durability.FSYNC);
         }
     }
 }

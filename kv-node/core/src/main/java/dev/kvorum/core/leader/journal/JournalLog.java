@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A journal in the form in which it was proposed: one whole round, and the partial rounds of its term after it. */
@@ -26,6 +27,13 @@ final class JournalLog {
 
     private long lastMarkedRound;
     private long published;
+
+    private record Indexed(long round, Supplier<KvObject> object) {}
+
+    /** The newest object of each key up to {@link #indexedRound}, in the order of the rounds. */
+    private final LinkedHashMap<Key, Indexed> index = new LinkedHashMap<>(0);
+
+    private long indexedRound;
 
     Term term() {
         return base.term();
@@ -67,6 +75,8 @@ final class JournalLog {
         searchedRound = 0;
         lastMarkedRound = 0;
         published = 0;
+        index.clear();
+        indexedRound = 0;
     }
 
     /** Rule 19. */
@@ -79,6 +89,25 @@ final class JournalLog {
         if (base.round() <= part.published()) {
             base = new Journal(base.term(), base.round(), base.time(), List.of());
         }
+        while (!index.isEmpty() && index.firstEntry().getValue().round <= published) {
+            index.pollFirstEntry();
+        }
+    }
+
+    /** The key's last whole object. It passes over each round at most once, and decodes only this object. */
+    @Nullable
+    KvObject newest(Key key) {
+        if (indexedRound == 0) {
+            base.objects().forEach(stored -> index.put(stored.key(), new Indexed(base.round(), stored::object)));
+        }
+        if (indexedRound < round()) {
+            for (PartialRound part : partsAfter(indexedRound)) {
+                part.forEachObject((each, object) -> index.putLast(each, new Indexed(part.round(), object)));
+            }
+            indexedRound = round();
+        }
+        Indexed found = index.get(key);
+        return found == null ? null : found.object.get();
     }
 
     /** Whether a round has a mark, decided or not. It decodes each round at most once. */

@@ -18,7 +18,7 @@ final class JournalRoom {
     /** A new leader must load each page that has patches, so more of them would prolong a failover. */
     private static final int MAX_PATCH_BYTES = 2 << 20;
 
-    private static final int MAX_REPEATED_BYTES = 2 << 10;
+    private static final int MAX_REPEATED_BYTES = 256;
 
     /** No transaction prepares while a lane's intents and decisions are larger. */
     private static final int MAX_RECORD_BYTES = 6 << 20;

@@ -3,6 +3,8 @@ package dev.kvorum.core.leader.journal;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
@@ -23,6 +25,9 @@ public final class Leadership {
     private boolean isDue;
     private boolean hasEnded;
 
+    /** Whether the replicas' disks may be holding writes of this leader back. */
+    private boolean hasDeferred;
+
     /** @param schedule gets the leader resumed at the end of the event loop's turn */
     public Leadership(LeaderLane lane, Row row, Term term, Runnable schedule) {
         this.lane = lane;
@@ -39,6 +44,26 @@ public final class Leadership {
     void send(int replicas, LeaderMessage message) {
         for (NodeId replica : majority.nodes(replicas)) {
             lane.send(replica, message);
+        }
+    }
+
+    /** The durability of a write to all replicas for which no client waits (rule 31). */
+    Durability deferred() {
+        hasDeferred = here.table().has(Feature.DEFERRED_SYNCS);
+        return hasDeferred ? Durability.DEFERRED : Durability.FSYNC;
+    }
+
+    /** That of any other, which takes the deferred writes along. */
+    Durability urgent() {
+        hasDeferred = false;
+        return Durability.FSYNC;
+    }
+
+    /** Ends the deferral of the writes that were sent so far. */
+    void hurry() {
+        if (hasDeferred) {
+            hasDeferred = false;
+            send(Majority.ALL, new LeaderMessage.SyncDeferred(here.nextId()));
         }
     }
 

@@ -23,9 +23,12 @@ import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Replica;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,6 +57,9 @@ public final class Promises {
         final KeptJournal kept;
         long syncedJournalEpoch;
         int writes;
+
+        /** Whether the disk may be holding the last write back. */
+        boolean hasDeferred;
 
         @Nullable
         Answer unwritten;
@@ -125,6 +131,13 @@ public final class Promises {
         return hasMarks(number) ? shard(number).kept.journal().marks() : ClearMarks.NONE;
     }
 
+    /** The key's newest object in this replica's journal, decided or not, if it has this digest (rule 30). */
+    public @Nullable KvObject find(Key key, long digest) {
+        Shard shard = byShard.get(here.shardOf(key));
+        KvObject object = shard == null ? null : shard.kept.log.newest(key);
+        return object != null && object.digest() == digest ? object : null;
+    }
+
     public boolean hasJournalOf(Row row) {
         Shard shard = byShard.get(row.shard());
         return shard != null && shard.syncedJournalEpoch == row.epoch();
@@ -153,7 +166,7 @@ public final class Promises {
         }
         shard.promisesAgainAtMs = here.nowMs() + Retry.carryingMs(journal.sizeBytes());
         var promised = new Promised(prepare.id(), number, prepare.term(), journal, here.horizons.leastHlc(number));
-        answerWhenSynced(shard, new Answer(from, promised));
+        answerWhenSynced(shard, new Answer(from, promised), Durability.FSYNC);
     }
 
     /** Passes a new leader's news on to its predecessor, which it may be unable to reach (rule 14). */
@@ -177,7 +190,7 @@ public final class Promises {
         if (admits(from, propose, propose.shard(), journal.term())) {
             Shard shard = shard(propose.shard());
             shard.kept.raise(journal.term(), journal);
-            accept(shard, from, propose.id());
+            accept(shard, from, propose.id(), propose.durability());
         }
     }
 
@@ -194,13 +207,13 @@ public final class Promises {
         if (shard.kept.log.isBefore(part.term(), part.round())) {
             lane.send(from, new Lagging(propose.id(), propose.shard(), part.term()));
         } else {
-            accept(shard, from, propose.id());
+            accept(shard, from, propose.id(), propose.durability());
         }
     }
 
-    private void accept(Shard shard, NodeId from, long id) {
+    private void accept(Shard shard, NodeId from, long id, Durability durability) {
         var accepted = new Accepted(id, shard.kept.shard, shard.kept.log.term(), shard.kept.log.round());
-        answerWhenSynced(shard, new Answer(from, accepted));
+        answerWhenSynced(shard, new Answer(from, accepted), durability);
     }
 
     public void onConfirm(NodeId from, Confirm confirm) {
@@ -238,7 +251,7 @@ public final class Promises {
         return isOutbid;
     }
 
-    private void answerWhenSynced(Shard shard, Answer answer) {
+    private void answerWhenSynced(Shard shard, Answer answer, Durability durability) {
         KeptJournal kept = shard.kept;
         List<Shard> own = halves.isEmpty() ? List.of() : halvesOf(kept.shard);
         if (kept.shards != here.ring().shards() || !own.isEmpty()) {
@@ -248,13 +261,18 @@ public final class Promises {
         shard.unwritten = null;
         if (shard.writes >= (kept.hasNews() ? MAX_WRITES_OF_SHARD : 1)) {
             shard.unwritten = answer;
+            if (shard.hasDeferred) {
+                shard.hasDeferred = false;
+                here.emit(new ReplicationEffect.SyncDeferred());
+            }
         } else if (kept.hasNews()) {
             shard.writes++;
+            shard.hasDeferred = durability == Durability.DEFERRED;
             long id = here.nextId();
             KeptJournal.Write write = kept.write(id);
             own.forEach(half -> write.notes().add(half.kept.wholeNote()));
             writing.put(id, new Writing(shard, write, answer, own));
-            here.emit(new ReplicationEffect.WriteJournals(id, write.notes()));
+            here.emit(new ReplicationEffect.WriteJournals(id, write.notes(), durability));
         } else if (here.serves()) {
             lane.send(answer.to, answer.message);
         }
@@ -286,7 +304,7 @@ public final class Promises {
             lane.send(written.answer.to, written.answer.message);
         }
         if (shard.unwritten != null) {
-            answerWhenSynced(shard, shard.unwritten);
+            answerWhenSynced(shard, shard.unwritten, Durability.FSYNC);
         }
         return true;
     }

@@ -2,6 +2,7 @@ package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
+import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
@@ -32,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The decided objects that one leader is publishing, one at a time for each key, and the flushes that wait. Objects
- * wait for the next tick, or a client's next write would queue behind their sync. A patched page waits longer, so that
- * many changes share its write.
+ * wait for the next tick, so that the changes of a busy key share a write, and a patched page waits longer. Their sync
+ * is deferred unless something waits for them.
  */
 final class Publishing {
 
@@ -44,8 +45,11 @@ final class Publishing {
 
     private static final int IDLE_MS = 500;
 
-    /** So much is worth a sync of its own, and does not wait for the tick. */
+    /** So much does not wait for the tick. */
     private static final int BATCH_BYTES = 16 << 10;
+
+    /** More would delay the write that takes it along for as long as a sync of its own does. */
+    private static final int MAX_DEFERRED_BYTES = 256 << 10;
 
     /** A large round is published in portions, or it would fill the links and the committer's queue. */
     private static final int MAX_RUNNING = 1_024;
@@ -60,6 +64,9 @@ final class Publishing {
         final Round round;
         final long dueAtMs;
         StoredObject stored;
+
+        /** Whether its round has carried the whole object to the replicas. */
+        boolean isInJournals;
 
         Pending(StoredObject stored, Round round, long dueAtMs) {
             this.stored = stored;
@@ -130,6 +137,7 @@ final class Publishing {
 
     void publish(Round.Change change, Round round) {
         var pending = new Pending(change.stored, round, change.isPatch ? here.nowMs() + PATCHED_MS : 0);
+        pending.isInJournals = !change.isPatch;
         patchedMs = change.isPatch ? here.nowMs() : patchedMs;
         if (isPaused) {
             withheld.merge(change.stored.key(), pending, this::joined);
@@ -182,6 +190,18 @@ final class Publishing {
         return isPaused || !flushes.isEmpty() || !staged.isEmpty();
     }
 
+    void hurryIfAwaited() {
+        if (!running.isEmpty() && (isAwaited() || isRoomAwaited())) {
+            leadership.hurry();
+        }
+    }
+
+    private Durability durabilityOf(Key key) {
+        return isAwaited() || isRoomAwaited() || Orphans.isAnchor(key) || runningBytes > MAX_DEFERRED_BYTES
+                ? leadership.urgent()
+                : leadership.deferred();
+    }
+
     private void beginQueued() {
         while (!queued.isEmpty() && hasRoom()) {
             begin(queued.pollFirstEntry().getValue());
@@ -190,6 +210,7 @@ final class Publishing {
 
     private Pending joined(Pending earlier, Pending later) {
         earlier.stored = later.stored;
+        earlier.isInJournals = later.isInJournals;
         rounds.onSettled(later.round);
         return earlier;
     }
@@ -246,7 +267,7 @@ final class Publishing {
     }
 
     private void begin(Pending pending) {
-        var publication = new Publication(pending.stored, pending.round);
+        var publication = new Publication(pending);
         running.put(publication.key(), publication);
         count(Rounds.sizeOf(pending.stored));
         publication.begin();
@@ -275,6 +296,7 @@ final class Publishing {
     void pause() {
         isPaused = true;
         beginMore();
+        leadership.becomeDue();
     }
 
     boolean isIdle() {
@@ -386,16 +408,22 @@ final class Publishing {
         private final LocalObjects objects;
         private final long id;
         private final Retry retry = new Retry();
+        private final boolean isInJournals;
         private int holders;
+
+        /** The replicas that have got only a reference to the object. */
+        private int referred;
+
         private int refusers;
         private boolean isStoring;
         private boolean isSent;
         private boolean hasEnded;
 
-        Publication(StoredObject stored, Round round) {
+        private Publication(Pending pending) {
             this.objects = leadership.lane.objects;
-            this.stored = stored;
-            this.round = round;
+            this.stored = pending.stored;
+            this.round = pending.round;
+            this.isInJournals = pending.isInJournals;
             this.id = here.nextId();
         }
 
@@ -431,7 +459,7 @@ final class Publishing {
             }
             KvObject merged = own.merge(stored.object());
             if (merged.equals(own)) {
-                sendOnce(write(stored.object()));
+                sendOnce(write(stored.object(), Durability.FSYNC));
                 objects.whenDurable(key(), own, Durability.FSYNC, new AfterStore.CountLed(id));
             } else if (here.horizons.mayRevive(leadership.shard, own, stored.object(), here.wallMs())) {
                 // Rule 11.
@@ -444,19 +472,43 @@ final class Publishing {
 
         private void store(KvObject own, KvObject merged) {
             long slotHash = here.hashes.of(key().slot());
-            Store store = objects.store(key(), own, merged, Durability.FSYNC, new AfterStore.CountLed(id));
+            Durability durability = isSent ? Durability.FSYNC : durabilityOf(key());
+            Store store = objects.store(key(), own, merged, durability, new AfterStore.CountLed(id));
             Held held = keys.get(key());
             if (held != null) {
                 held.noteStored(merged, here.hashes);
             }
-            sendOnce(
-                    here.hashes.isKnown(key().slot())
-                            ? new HashedWrite(write(merged), slotHash, store.hashChange(), store.deletedBytes())
-                            : write(merged));
+            WriteReplica write = write(merged, durability);
+            if (!here.hashes.isKnown(key().slot())) {
+                sendOnce(write);
+                return;
+            }
+            var hashed = new HashedWrite(write, slotHash, store.hashChange(), store.deletedBytes());
+            if (!isSent && canRefer(merged)) {
+                referred = Majority.ALL;
+                send(WriteByReference.of(hashed));
+            } else {
+                sendOnce(hashed);
+            }
         }
 
-        private WriteReplica write(KvObject object) {
-            return new WriteReplica(id, leadership.row.epoch(), key(), object, Durability.FSYNC, ANSWER_MS);
+        /** Rule 30. A replica finds only the key's newest object. */
+        private boolean canRefer(KvObject merged) {
+            return isInJournals
+                    && here.table().has(Feature.PUBLICATION_BY_REFERENCE)
+                    && rounds.isNewest(stored)
+                    && merged.equals(stored.object());
+        }
+
+        void onNotFound(NodeId replica) {
+            if ((referred & leadership.majority.of(replica)) != 0) {
+                referred &= ~leadership.majority.of(replica);
+                here.send(replica, write(stored.object(), Durability.FSYNC));
+            }
+        }
+
+        private WriteReplica write(KvObject object, Durability durability) {
+            return new WriteReplica(id, leadership.row.epoch(), key(), object, durability, ANSWER_MS);
         }
 
         private void sendOnce(ReplicationMessage write) {
@@ -510,7 +562,7 @@ final class Publishing {
 
         void onTick() {
             if (retry.fires(here.nowMs())) {
-                send(write(stored.object()));
+                send(write(stored.object(), Durability.FSYNC));
                 storeOwn();
             }
         }

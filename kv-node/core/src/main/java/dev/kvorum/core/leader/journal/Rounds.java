@@ -1,6 +1,7 @@
 package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
@@ -30,6 +31,9 @@ final class Rounds {
     private long decidedTime;
 
     private boolean isWanted;
+
+    /** Whether a client may be waiting for the next round. */
+    private boolean isUrgent;
 
     Rounds(Leadership leadership) {
         this.leadership = leadership;
@@ -62,8 +66,25 @@ final class Rounds {
     /** Asks for another round, and returns its number. */
     long want() {
         isWanted = true;
+        isUrgent = true;
         leadership.becomeDue();
         return next.number;
+    }
+
+    /** Lets the code ask for a round whose sync may be deferred, unless anything else wants that round too. */
+    void withoutHurry(Runnable changes) {
+        boolean wasUrgent = isUrgent;
+        changes.run();
+        isUrgent = wasUrgent || !leadership.here.table().has(Feature.DEFERRED_SYNCS);
+    }
+
+    /** A client waits for this round, which was asked for earlier. */
+    void hurry(long round) {
+        if (round == next.number) {
+            want();
+        } else if (round > decided) {
+            leadership.hurry();
+        }
     }
 
     /** Puts the object, which replaces {@code former}, into the next round, and returns its number. */
@@ -92,6 +113,10 @@ final class Rounds {
 
     boolean holds(Key key) {
         return unpublished.containsKey(key);
+    }
+
+    boolean isNewest(StoredObject stored) {
+        return stored.equals(unpublished.get(stored.key()));
     }
 
     boolean holdsAtMost(int objects) {
@@ -133,8 +158,13 @@ final class Rounds {
         return isWanted;
     }
 
+    boolean isNextUrgent() {
+        return isUrgent;
+    }
+
+    /** A deferred round leaves the last place to an urgent one, which takes it along. */
     boolean isNextDue() {
-        return isWanted && inFlight.size() < MAX_IN_FLIGHT;
+        return isWanted && inFlight.size() < (isUrgent ? MAX_IN_FLIGHT : 1);
     }
 
     /** Returns the next round for its proposal. Further changes go into the one after it. */
@@ -142,6 +172,7 @@ final class Rounds {
         Round round = next;
         next = new Round(round.number + 1);
         isWanted = false;
+        isUrgent = false;
         round.time = leadership.clock.time();
         round.unpublished = round.changes.size();
         return round;

@@ -14,6 +14,7 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Growth;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -247,6 +248,20 @@ public final class ShardJournal {
         return rounds.want();
     }
 
+    /** Makes changes for which no client waits, so the sync of their round may be deferred (rule 31). */
+    public void withoutHurry(Runnable changes) {
+        if (journals.listeners.stream().anyMatch(each -> each.awaitsChanges(leadership.shard))) {
+            changes.run();
+        } else {
+            rounds.withoutHurry(changes);
+        }
+    }
+
+    /** A client waits for this round, which may have been deferred. */
+    public void hurry(long round) {
+        rounds.hurry(round);
+    }
+
     /** Rule 24. */
     public Staging stage(Staging.Source source) {
         return new Staging(leadership, rounds, keys, listener, source);
@@ -273,6 +288,7 @@ public final class ShardJournal {
         return () -> {
             if (listener.oldestIntentRound().orElse(Long.MAX_VALUE) > askedRound) {
                 awaited[0] = Math.min(awaited[0], rounds.isWanted() ? sent() + 1 : sent());
+                rounds.hurry(awaited[0]);
             }
             return decided() >= awaited[0];
         };
@@ -361,6 +377,7 @@ public final class ShardJournal {
         if (rounds.isNextDue()) {
             proposer.propose(List.of());
         }
+        publishing.hurryIfAwaited();
     }
 
     public void onTick() {
@@ -406,14 +423,16 @@ public final class ShardJournal {
 
         /** @param ancestors what the first round of a term builds on; empty for the others */
         void propose(List<Journal.Ancestor> ancestors) {
+            boolean isUrgent = rounds.isNextUrgent() || rounds.sent() == 0;
+            Durability durability = isUrgent ? leadership.urgent() : leadership.deferred();
             Round round = rounds.closeNext();
             round.senders = completions.forRound();
             boolean mayBePartial = round.number > 1 && here.table().has(Feature.PARTIAL_ROUNDS);
             List<Patch> patches = mayBePartial ? patches(round) : adopted.patchesFor(round);
             if (mayBePartial && (!patches.isEmpty() || !isWorthRepeating(round))) {
-                proposePart(round, patches);
+                followers.propose(part(round, patches), durability);
             } else {
-                proposeWhole(round, patches, ancestors);
+                followers.propose(whole(round, patches, ancestors), durability);
             }
             rounds.onSent(round);
             sentMs = here.nowMs();
@@ -440,7 +459,7 @@ public final class ShardJournal {
             return rounds.room.heldBytes() - round.bytes <= rounds.room.repeatedBytes() && adopted.isEmpty();
         }
 
-        private void proposePart(Round round, List<Patch> patches) {
+        private PartialRound part(Round round, List<Patch> patches) {
             List<StoredObject> objects = new ArrayList<>(round.changes.size() - patches.size());
             for (Round.Change change : round.changes.values()) {
                 if (!change.isPatch) {
@@ -451,14 +470,13 @@ public final class ShardJournal {
                     new Journal(leadership.term, round.number, round.time, objects, List.of(), round.senders, patches);
             PartialRound part = PartialRound.of(changes, rounds.published());
             rounds.resize(round, part.changes().length);
-            followers.propose(part);
+            return part;
         }
 
-        private void proposeWhole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
+        private Journal whole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
             List<StoredObject> objects = rounds.repeatAll();
             rounds.resize(round, rounds.room.heldBytes() + (patches.isEmpty() ? 0 : adopted.sizeBytes()));
-            followers.propose(
-                    new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches));
+            return new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches);
         }
 
         void onTick() {
@@ -466,7 +484,7 @@ public final class ShardJournal {
             long freedBytes = sentBytes + (completions.isEmpty() ? sentRecordBytes : 0);
             boolean isEmpty = rounds.isEmpty();
             if (hasShrunk && isEmpty && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
-                rounds.want();
+                rounds.withoutHurry(rounds::want);
             }
         }
     }

@@ -88,6 +88,7 @@ public final class Replies {
         if (leavesToForwarder(job)) {
             return;
         }
+        journal.hurry(job.round());
         job.awaitConfirmation();
         job.recorder.awaitMajority(leadership.term, 0);
         want();

@@ -242,6 +242,9 @@ final class Participant {
             }
         }
         branch.shownRound = Math.max(branch.shownRound, job.round());
+        if (branch.isShared) {
+            journal.hurry(branch.shownRound);
+        }
         if (!branch.isShared && lane.pinnedBytes + job.keys.bytes() <= MAX_PINNED_BYTES) {
             lane.pinnedBytes += job.keys.bytes();
             branch.pinnedBytes += job.keys.bytes();
@@ -344,13 +347,22 @@ final class Participant {
         if (branch == null || branch.intents.isEmpty()) {
             confirm(job, changedRound, new Done(leadership.slots));
         } else if (branch.intents.stream().allMatch(this::canApply)) {
-            long revision = leadership.clock.nextTime();
-            branch.intents.forEach(intent -> apply(intent, revision));
-            end(branch);
-            answerAfterNextRound(job);
+            // A backup waits for the round, and so does a slot with a staged change.
+            if (isClosed() || branch.intents.stream().anyMatch(intent -> intent.commitRecord() != null)) {
+                commit(job, branch);
+            } else {
+                journal.withoutHurry(() -> commit(job, branch));
+            }
         } else {
             job.answerAtOnce(Status.PENDING);
         }
+    }
+
+    private void commit(LeaderRequest job, Branch branch) {
+        long revision = leadership.clock.nextTime();
+        branch.intents.forEach(intent -> apply(intent, revision));
+        end(branch);
+        answerAfterNextRound(job);
     }
 
     /** An adopted patch must not follow a newer page, and a slot publishes one staged change at a time. */

@@ -32,6 +32,7 @@ import dev.kvorum.core.lane.ReplicationInput.Stored;
 import dev.kvorum.core.lane.ReplicationInput.Submit;
 import dev.kvorum.core.lane.ReplicationInput.Tick;
 import dev.kvorum.core.lane.ReplicationInput.WasAway;
+import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
 import dev.kvorum.core.lane.ReplicationMessage.Comparing;
@@ -560,11 +561,8 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
 
         private void onAgreeing(NodeId from, Agreeing message) {
             switch (message) {
-                case HashedWrite hashed -> {
-                    if (strays.has(here.shardOf(hashed.write().key())) || !agreement.tryWrite(from, hashed)) {
-                        onWrite(from, hashed.write());
-                    }
-                }
+                case HashedWrite hashed -> onHashedWrite(from, hashed);
+                case WriteByReference named -> onWriteByReference(from, named);
                 case HashedRead hashed -> {
                     if (!agreement.tryRead(from, hashed)) {
                         replica.onRead(from, hashed.read());
@@ -574,6 +572,21 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
                     coordinator.onSame(from, same);
                     leaders.journals.onSame(from, same);
                 }
+            }
+        }
+
+        private void onWriteByReference(NodeId from, WriteByReference named) {
+            KvObject object = leaders.journals.promises.find(named.key(), named.digest());
+            if (object == null) {
+                replica.refuse(from, named.id(), Reason.NOT_COMPLETE);
+            } else {
+                onHashedWrite(from, named.hashed().with(object));
+            }
+        }
+
+        private void onHashedWrite(NodeId from, HashedWrite hashed) {
+            if (strays.has(here.shardOf(hashed.write().key())) || !agreement.tryWrite(from, hashed)) {
+                onWrite(from, hashed.write());
             }
         }
 
@@ -613,7 +626,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
             switch (message) {
                 case WriteReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
                 case ReadReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
-                case HashedWrite ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+                case HashedWrite _, WriteByReference _ -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
                 case HashedRead ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
                 case Forward forward -> coordinator.onForward(from, forward);
                 case PageRequest ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
