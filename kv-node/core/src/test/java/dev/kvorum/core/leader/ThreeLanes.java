@@ -14,6 +14,7 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationInput.NotesWritten;
+import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
@@ -42,6 +43,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -90,7 +92,9 @@ final class ThreeLanes {
 
     record Sent(int from, int to, ReplicationMessage message) {
         boolean isWrite() {
-            return message instanceof WriteReplica || message instanceof HashedWrite;
+            return message instanceof WriteReplica
+                    || message instanceof HashedWrite
+                    || message instanceof WriteByReference;
         }
     }
 
@@ -101,6 +105,11 @@ final class ThreeLanes {
         final HashTree tree = new HashTree();
         final List<HeapScratch> files = new ArrayList<>();
         final TreeMap<byte[], Note> notes = new TreeMap<>(Arrays::compareUnsigned);
+
+        /** The results of the deferred writes, which the lane gets with the next sync. */
+        final List<ReplicationInput> deferred = new ArrayList<>();
+
+        long deferredAtMs;
         boolean refusesObjects;
         boolean refusesNotes;
         boolean refusesScratch;
@@ -304,6 +313,7 @@ final class ThreeLanes {
 
     void kill(int node) {
         running.remove(node);
+        disks.get(node).deferred.clear();
         running.keySet().forEach(peer -> tell(peer, new ReplicationInput.LinkClosed(id(node))));
         run(0);
     }
@@ -478,10 +488,10 @@ final class ThreeLanes {
         tell(node, new ReplicationInput.Scanned(scan.scanId(), page, ReplicationMessage.End.LAST));
     }
 
-    /** The writes that were sent to replicas, with or without hashes. */
+    /** The objects that were sent to replicas, with or without hashes. */
     List<WriteReplica> writes() {
         return sent.stream()
-                .filter(Sent::isWrite)
+                .filter(one -> one.isWrite() && !(one.message instanceof WriteByReference))
                 .map(one -> one.message instanceof HashedWrite hashed ? hashed.write() : (WriteReplica) one.message)
                 .toList();
     }
@@ -494,6 +504,9 @@ final class ThreeLanes {
         drain();
         for (int passed = 0; passed < ms; passed += 10) {
             nowMs += 10;
+            running.keySet().stream()
+                    .filter(node -> nowMs >= disks.get(node).deferredAtMs + Durability.DEFERRED_MS)
+                    .forEach(this::sync);
             running.keySet().forEach(node -> tell(node, new ReplicationInput.Tick(nowMs + clocksAheadMs)));
             drain();
         }
@@ -527,15 +540,17 @@ final class ThreeLanes {
             }
             case ReplicationEffect.ReadHashes(long id, List<SlotRange> ranges) ->
                 tell(node, new ReplicationInput.HashesRead(id, disk.tree.hashes(ranges)));
-            case Store store -> tell(node, store(disk, store));
-            case ReplicationEffect.WriteJournals(long id, List<Note> notes, var _) -> {
+            case Store store -> afterSync(node, store.durability(), store(disk, store));
+            case ReplicationEffect.SyncDeferred _ -> sync(node);
+            case ReplicationEffect.WriteJournals(long id, List<Note> notes, Durability durability) -> {
                 disk.writes++;
                 if (!disk.refusesNotes) {
                     notes.forEach(note ->
                             disk.notes.compute(note.name(), (_, _) -> note.content().length == 0 ? null : note));
                     disk.noteBytes += notes.stream().mapToLong(Note::sizeBytes).sum();
                 }
-                tell(node, disk.refusesNotes ? new ReplicationInput.NotesFailed(id) : new NotesWritten(id));
+                var result = disk.refusesNotes ? new ReplicationInput.NotesFailed(id) : new NotesWritten(id);
+                afterSync(node, durability, result);
             }
             case ReplicationEffect.RunOnWorker(long id, WorkerTask task) -> {
                 Runnable run = () -> {
@@ -546,6 +561,20 @@ final class ThreeLanes {
             }
             default -> others.accept(node, effect);
         }
+    }
+
+    private void afterSync(int node, Durability durability, ReplicationInput result) {
+        Disk disk = disks.get(node);
+        disk.deferredAtMs = disk.deferred.isEmpty() ? nowMs : disk.deferredAtMs;
+        disk.deferred.add(result);
+        if (durability != Durability.DEFERRED) {
+            sync(node);
+        }
+    }
+
+    private void sync(int node) {
+        disks.get(node).deferred.forEach(result -> tell(node, result));
+        disks.get(node).deferred.clear();
     }
 
     private void pass(int node, ReplicationEffect.Request request) {

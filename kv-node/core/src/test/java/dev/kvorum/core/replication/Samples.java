@@ -168,8 +168,8 @@ final class Samples {
         var ticket = new LeaderMessage.Ticket(id, term, random.nextInt(9_999), release);
         return switch (random.nextInt(16)) {
             case 13 ->
-                new LeaderMessage.ProposePart(id, shard, PartialRound.of(journal, random.nextLong(journal.round())));
-            case 14 -> new LeaderMessage.Lagging(id, shard, term);
+                new LeaderMessage.ProposePart(id, shard, PartialRound.of(journal, random.nextLong(journal.round())), synced());
+            case 14 -> random.nextBoolean() ? new LeaderMessage.Lagging(id, shard, term) : new LeaderMessage.SyncDeferred(id);
             case 15 -> new LeaderMessage.Prolonged(id, random.nextInt(99_999));
             case 8 -> new LeaderMessage.Inquiry(id, asker, random.nextLong(), shard, term);
             case 9 -> new LeaderMessage.Verdict(id, asker, term, random.nextBoolean() ? null : reply());
@@ -179,7 +179,7 @@ final class Samples {
                         id, release.session(), 1, ReplicationMessage.Detour.NONE, request(), ticket);
             case 0 -> new Prepare(id, shard, term);
             case 1 -> new Promised(id, shard, term, journal, random.nextLong());
-            case 2 -> new Propose(id, shard, journal);
+            case 2 -> new Propose(id, shard, journal, synced());
             case 3 -> new Accepted(id, shard, term, journal.round());
             case 4 -> new Outbid(id, shard, term);
             case 5 -> new Confirm(id, List.of(new ShardTerm(shard, term), new ShardTerm(0, journal.term())));
@@ -189,13 +189,18 @@ final class Samples {
         };
     }
 
+    private Durability synced() {
+        return random.nextBoolean() ? Durability.FSYNC : Durability.DEFERRED;
+    }
+
     private ReplicationMessage agreeing(long id, long epoch) {
         var write = new WriteReplica(id, epoch, key(), object(), one(Durability.values()), random.nextInt(10_000));
         var read = new ReplicationMessage.ReadReplica(id, epoch, key(), one(Detail.values()), random.nextInt(10_000));
         var shard = new ReplicationMessage.RangeHash(new SlotRange(random.nextInt(64), 64), random.nextLong());
-        return switch (random.nextInt(3)) {
-            case 0 ->
-                new ReplicationMessage.HashedWrite(write, random.nextLong(), random.nextLong(), random.nextInt(999));
+        var hashed = new ReplicationMessage.HashedWrite(write, random.nextLong(), random.nextLong(), random.nextInt(999));
+        return switch (random.nextInt(4)) {
+            case 0 -> hashed;
+            case 2 -> ReplicationMessage.WriteByReference.of(hashed);
             case 1 -> new ReplicationMessage.HashedRead(read, random.nextLong(), random.nextBoolean() ? shard : null);
             default -> new ReplicationMessage.Same(id, epoch, one(ReplicationMessage.Scope.values()));
         };

@@ -15,6 +15,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.leader.journal.JournalRecords;
 import dev.kvorum.core.leader.journal.KeptJournal;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -192,6 +193,13 @@ final class JournalChecker {
 
     private void onAcknowledged(Node node, @Nullable WriteReplica write) {
         if (write != null) {
+            Violation.unless(
+                    write.durability() != Durability.DEFERRED
+                            || !node.disk().newest(write.key()).equals(write.object())
+                            || node.disk().isDurable(write.key(), write.object()),
+                    "rule 31: %s has not synced %s",
+                    node,
+                    write);
             tell(SlotRange.ofSlot(write.key().slot()), slot -> slot.onAcknowledged(node, write.key(), write.object()));
         }
     }

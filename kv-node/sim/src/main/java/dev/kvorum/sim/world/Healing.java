@@ -60,6 +60,9 @@ public record Healing(
             Feature.HELD_REPLIES,
             Feature.REPLY_ROOM);
 
+    /** Runs without these empty their journals sooner, so that new leaders depend more on the stores. */
+    static final List<Feature> OF_LEVEL_21 = List.of(Feature.PUBLICATION_BY_REFERENCE, Feature.DEFERRED_SYNCS);
+
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
     private Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
@@ -143,6 +146,10 @@ public record Healing(
         if (agrees) {
             drawn.add(Feature.SLOT_AGREEMENT);
         }
+        if (isDrawn) {
+            drawn.removeAll(OF_LEVEL_21);
+            drawn.addAll(dice.chance(750) ? OF_LEVEL_21 : List.of());
+        }
         if (agrees && flaws.area() == WorldSettings.Area.NONE) {
             // These runs also have the empty key and a long one.
             drawn.add(Feature.LARGE_VALUES);
@@ -185,6 +192,7 @@ public record Healing(
     public Healing withoutFailover() {
         EnumSet<Feature> fewer = features.clone();
         OF_LEADERS.forEach(fewer::remove);
+        OF_LEVEL_21.forEach(fewer::remove);
         return new Healing(fewer, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, leastLevel);
     }
 

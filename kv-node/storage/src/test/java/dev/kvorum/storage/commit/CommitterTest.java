@@ -58,6 +58,49 @@ class CommitterTest {
     }
 
     @Test
+    void aDeferredOperationWaitsForCompanyAndIsSyncedEvenIfNoneComes() {
+        sink.permits.release();
+        long beginNanos = System.nanoTime();
+        submit(1, Durability.DEFERRED);
+        loop.await(1);
+        assertThat(System.nanoTime() - beginNanos).isGreaterThanOrEqualTo(Durability.DEFERRED_MS * 1_000_000L);
+        assertThat(sink.batches()).extracting(MemorySink.Batch::durability).containsExactly(Durability.FSYNC);
+    }
+
+    @Test
+    void aDeferredOperationJoinsTheNextOtherAndMakesItsBatchSync() {
+        submit(1, Durability.OS);
+        sink.writing.acquireUninterruptibly();
+        submit(2, Durability.DEFERRED);
+        submit(3, Durability.OS);
+        sink.permits.release(2);
+        loop.await(3);
+        assertThat(loop.committed()).containsExactly(List.of(1L), List.of(2L, 3L));
+        assertThat(committer.stats().syncs()).isEqualTo(1);
+    }
+
+    /** A busy machine may delay some of them, but each would take the whole deferral if it were not ended. */
+    @Test
+    void anotherOperationOrAHurryEndsTheDeferral() {
+        sink.permits.release(ALWAYS);
+        long[] leastNanos = {Long.MAX_VALUE, Long.MAX_VALUE};
+        for (int turn = 0; turn < 200; turn++) {
+            long beginNanos = System.nanoTime();
+            submit(turn, Durability.DEFERRED);
+            if (turn % 2 == 0) {
+                committer.hurry();
+                committer.wake();
+                loop.await(1);
+            } else {
+                submit(turn, Durability.FSYNC);
+                loop.await(2);
+            }
+            leastNanos[turn % 2] = Math.min(leastNanos[turn % 2], System.nanoTime() - beginNanos);
+        }
+        assertThat(Math.max(leastNanos[0], leastNanos[1])).isLessThan(Durability.DEFERRED_MS * 1_000_000L);
+    }
+
+    @Test
     void batchesContinueTheNumbersOfTheLog() {
         sink.permits.release(2);
         submit(1, Durability.FSYNC);

@@ -296,7 +296,7 @@ final class Publishing {
     void pause() {
         isPaused = true;
         beginMore();
-        leadership.becomeDue();
+        hurryIfAwaited();
     }
 
     boolean isIdle() {

@@ -413,6 +413,9 @@ public final class ShardJournal {
 
         /** Replicas drop published objects with the next round. If no write causes one for so long, it is empty. */
         private static final int TRIM_AFTER_MS = 500;
+
+        /** The same at feature level 21. At 100 writes a second on 256 shards, few then cause a further round. */
+        private static final int TRIM_LATE_AFTER_MS = 5_000;
         /** A larger journal is emptied at once, because the replicas keep it in memory. */
         private static final int TRIM_AT_ONCE_BYTES = 64 << 10;
 
@@ -482,8 +485,8 @@ public final class ShardJournal {
         void onTick() {
             boolean hasShrunk = sentBytes > 0 || (hasSentRecords && completions.isEmpty());
             long freedBytes = sentBytes + (completions.isEmpty() ? sentRecordBytes : 0);
-            boolean isEmpty = rounds.isEmpty();
-            if (hasShrunk && isEmpty && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
+            int waitMs = here.table().has(Feature.DEFERRED_SYNCS) ? TRIM_LATE_AFTER_MS : TRIM_AFTER_MS;
+            if (hasShrunk && rounds.isEmpty() && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= waitMs)) {
                 rounds.withoutHurry(rounds::want);
             }
         }
