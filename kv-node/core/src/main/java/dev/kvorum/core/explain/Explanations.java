@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;
@@ -154,6 +155,8 @@ public final class Explanations {
                             to, id, propose.journal().term(), propose.journal().round()));
         } else if (message instanceof ProposePart(long _, int shard, var part, var _)) {
             tell(shard, one -> one.onMajorityAsked(to, id, part.term(), part.round()));
+        } else if (message instanceof LeaderMessage.ProposeByReference propose) {
+            tellSent(to, id, propose.rest());
         } else if (message instanceof Confirm confirm) {
             for (ShardTerm asked : confirm.terms()) {
                 tell(asked.shard(), one -> one.onMajorityAsked(to, id, asked.term(), 0));

@@ -147,6 +147,10 @@ public record Journal(
         return marks;
     }
 
+    public Journal with(List<StoredObject> others) {
+        return new Journal(term, round, time, others, ancestors, senders, patches);
+    }
+
     public boolean isAfter(Journal that) {
         return term.equals(that.term) ? round > that.round : term.isAfter(that.term);
     }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
+import dev.kvorum.core.lane.LeaderMessage.Committed;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Inquiry;
@@ -9,6 +10,7 @@ import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ProposeByReference;
 import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.Release;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
@@ -19,6 +21,7 @@ import dev.kvorum.core.lane.LeaderMessage.Verdict;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.Slots;
@@ -52,6 +55,7 @@ final class LeaderCodec {
     private static final int DEFERRED_PROPOSE = 85;
     private static final int DEFERRED_PROPOSE_PART = 86;
     private static final int SYNC_DEFERRED = 87;
+    private static final int PROPOSE_BY_REFERENCE = 89;
 
     private LeaderCodec() {}
 
@@ -67,6 +71,7 @@ final class LeaderCodec {
             case ProposePart(long id, int shard, PartialRound part, Durability durability) ->
                 begin(durability == Durability.DEFERRED ? DEFERRED_PROPOSE_PART : PROPOSE_PART, id, shard, out)
                         .putBytes(part.changes());
+            case ProposeByReference propose -> writeByReference(propose, out);
             case LeaderMessage.SyncDeferred(long id) -> out.putByte(SYNC_DEFERRED).putLong(id);
             case Lagging(long id, int shard, Term term) -> term.write(begin(LAGGING, id, shard, out));
             case LeaderMessage.Prolonged(long id, int totalMs) ->
@@ -110,6 +115,7 @@ final class LeaderCodec {
             case DEFERRED_PROPOSE -> readDeferred(id, in);
             case DEFERRED_PROPOSE_PART ->
                 new ProposePart(id, in.getShort(), PartialRound.read(in.getBytes()), Durability.DEFERRED);
+            case PROPOSE_BY_REFERENCE -> readByReference(id, in);
             case SYNC_DEFERRED -> new LeaderMessage.SyncDeferred(id);
             case LAGGING -> new Lagging(id, in.getShort(), Term.read(in));
             case PROLONGED -> new LeaderMessage.Prolonged(id, (int) in.getVar());
@@ -146,6 +152,23 @@ final class LeaderCodec {
         int shard = in.getShort();
         var journal = new WireReader(in.getBytes());
         return new Propose(id, shard, Journal.read(journal).readRest(journal), Durability.DEFERRED);
+    }
+
+    private static void writeByReference(ProposeByReference propose, WireWriter out) {
+        ProposePart rest = propose.rest();
+        begin(PROPOSE_BY_REFERENCE, rest.id(), rest.shard(), out)
+                .putBytes(rest.part().changes())
+                .putEnum(rest.durability())
+                .putList(propose.objects(), each -> {
+                    each.key().write(out);
+                    out.putLong(each.revision()).putLong(each.digest());
+                });
+    }
+
+    private static ProposeByReference readByReference(long id, WireReader in) {
+        return new ProposeByReference(
+                new ProposePart(id, in.getShort(), PartialRound.read(in.getBytes()), in.getEnum(Durability.values())),
+                in.getList(Long.BYTES, _ -> new Committed(Key.read(in), in.getLong(), in.getLong())));
     }
 
     private static int kindFor(Journal journal, int plain, int withSenders, int withPatches) {

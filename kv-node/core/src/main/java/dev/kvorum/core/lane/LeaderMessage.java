@@ -3,6 +3,7 @@ package dev.kvorum.core.lane;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.List;
@@ -44,6 +45,25 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
             return part.changes().length;
         }
     }
+
+    /**
+     * A {@link ProposePart} whose round lacks objects that the replica has in the intents which the round deletes. Needs
+     * feature level 21.
+     */
+    record ProposeByReference(ProposePart rest, List<Committed> objects) implements LeaderMessage {
+        @Override
+        public long id() {
+            return rest.id();
+        }
+
+        @Override
+        public long valueBytes() {
+            return rest.valueBytes();
+        }
+    }
+
+    /** The key's object in an intent gets this revision, and then has this digest. */
+    record Committed(Key key, long revision, long digest) {}
 
     /** Tells a replica that a request now waits for the sender's deferred writes. Needs feature level 21. */
     record SyncDeferred(long id) implements LeaderMessage {}

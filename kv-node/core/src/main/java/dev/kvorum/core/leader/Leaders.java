@@ -340,6 +340,7 @@ public final class Leaders implements Leading {
             case Prepare prepare -> promises.onPrepare(from, prepare);
             case Propose propose -> promises.onPropose(from, propose);
             case ProposePart propose -> promises.onProposePart(from, propose);
+            case LeaderMessage.ProposeByReference propose -> promises.onProposeByReference(from, propose);
             case LeaderMessage.SyncDeferred _ -> here.emit(new ReplicationEffect.SyncDeferred());
             case Lagging lagging -> tell(lagging.shard(), lagging.term(), leader -> leader.journal.onLagging(from));
             case Confirm confirm -> promises.onConfirm(from, confirm);

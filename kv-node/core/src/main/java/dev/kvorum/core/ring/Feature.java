@@ -103,7 +103,7 @@ public enum Feature {
     /** {@code FLUSHDB} hides the keys of a Redis bucket by a mark in each journal, and leaders delete them later. */
     CLEARING(20),
 
-    /** A leader's publication names an object, which the replica takes from its own copy of the journal. */
+    /** A leader's publication or commit names an object, which the replica takes from its own copy of the journal. */
     PUBLICATION_BY_REFERENCE(21),
     /** A leader's writes for which no client waits share the sync of a later write. */
     DEFERRED_SYNCS(21);

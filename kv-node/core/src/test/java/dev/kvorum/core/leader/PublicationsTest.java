@@ -16,7 +16,7 @@ import dev.kvorum.core.ring.Key;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-/** Rules 30 and 31. The keys a and b lie in different shards. */
+/** Rules 30 to 32. The keys a and b lie in different shards. */
 class PublicationsTest {
     private static final Key A = ThreeLanes.key("a");
     private static final BucketSettings SHARDED = ThreeLanes.LED.with(
@@ -64,6 +64,45 @@ class PublicationsTest {
 
         assertAllStore(2_000);
         assertThat(nodes.writes()).hasSize(1);
+    }
+
+    private long bytesSentTo(int node) {
+        return nodes.sent.stream()
+                .filter(sent -> sent.to() == node)
+                .mapToLong(sent -> sent.message().valueBytes())
+                .sum();
+    }
+
+    @Test
+    void aValueOfATransactionAcrossSlotsGoesOnlyOnceToEachReplica() {
+        long before = bytesSentTo(2);
+        atOnce(nodes.submit(0, "MSET b 1 a " + "x".repeat(10_000)));
+        nodes.run(100);
+
+        assertAllStore(10_000);
+        assertThat(bytesSentTo(2) - before).isBetween(10_000L, 12_000L);
+    }
+
+    @Test
+    void theNextLeaderFindsAValueThatACommitHasOnlyNamed() {
+        nodes.lost = ThreeLanes.Sent::isWrite;
+        atOnce(nodes.submit(0, "MSET b 1 a " + "x".repeat(10_000)));
+        nodes.run(50);
+        assertThat(nodes.count(LeaderMessage.ProposeByReference.class)).isEqualTo(2);
+        nodes.kill(0);
+
+        assertThat(nodes.answerTo(nodes.submit(2, "STRLEN a"))).isEqualTo(new Answer.Int(10_000));
+    }
+
+    @Test
+    void aReplicaThatHasMissedTheIntentGetsTheWholeJournal() {
+        nodes.lost = sent -> sent.to() == 2 && sent.message().valueBytes() > 10_000 && nodes.count(LeaderMessage.Lagging.class) == 0;
+        atOnce(nodes.submit(0, "MSET b 1 a " + "x".repeat(10_000)));
+        nodes.run(50);
+
+        assertAllStore(10_000);
+        assertThat(nodes.count(LeaderMessage.Lagging.class)).isEqualTo(1);
+        assertThat(nodes.writes()).isEmpty();
     }
 
     @Test

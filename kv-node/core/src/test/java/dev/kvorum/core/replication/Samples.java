@@ -169,7 +169,15 @@ final class Samples {
         return switch (random.nextInt(16)) {
             case 13 ->
                 new LeaderMessage.ProposePart(id, shard, PartialRound.of(journal, random.nextLong(journal.round())), synced());
-            case 14 -> random.nextBoolean() ? new LeaderMessage.Lagging(id, shard, term) : new LeaderMessage.SyncDeferred(id);
+            case 14 ->
+                switch (random.nextInt(3)) {
+                    case 0 -> new LeaderMessage.Lagging(id, shard, term);
+                    case 1 -> new LeaderMessage.SyncDeferred(id);
+                    default ->
+                        new LeaderMessage.ProposeByReference(
+                                new LeaderMessage.ProposePart(id, shard, PartialRound.of(journal, 0), synced()),
+                                List.of(new LeaderMessage.Committed(key(), random.nextLong(), random.nextLong())));
+                };
             case 15 -> new LeaderMessage.Prolonged(id, random.nextInt(99_999));
             case 8 -> new LeaderMessage.Inquiry(id, asker, random.nextLong(), shard, term);
             case 9 -> new LeaderMessage.Verdict(id, asker, term, random.nextBoolean() ? null : reply());

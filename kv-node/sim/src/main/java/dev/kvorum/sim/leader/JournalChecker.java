@@ -172,6 +172,7 @@ final class JournalChecker {
             }
             case LeaderMessage.ProposePart propose ->
                 onPropose(node, propose.shard(), proposals.onPart(propose.shard(), propose.part()));
+            case LeaderMessage.ProposeByReference propose -> onSent(node, to, proposals.restore(propose));
             case Accepted accepted -> onAccepted(node, accepted);
             case LeaderMessage.Confirm confirm -> firstAskedUs(node.index(), confirm.id());
             case LeaderMessage.Unconfirmed reply -> onUnconfirmed(to, reply);

@@ -1,13 +1,18 @@
 package dev.kvorum.sim.leader;
 
 import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage.ProposeByReference;
+import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.PartialRound;
 import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.leader.journal.CommitReferences;
+import dev.kvorum.core.leader.journal.JournalRecords;
 import dev.kvorum.core.leader.journal.StagedChange;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.engine.Violation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,8 +36,14 @@ final class Proposals {
     /** For each term, the rounds from its last whole one on. */
     private final Map<ShardTerm, TreeMap<Long, Journal>> rounds = new HashMap<>();
 
+    /** The last value of each record in any proposal. */
+    private final Map<Key, KvObject> records = new HashMap<>();
+
     /** Notes an object to which later patches may apply. */
     void remember(Key key, KvObject object) {
+        if (JournalRecords.isRecord(key) && object.newest(0) != null) {
+            records.put(key, object);
+        }
         if (key.isHidden()) {
             pages.put(new Version(key, object.highestHlc()), object);
             object.live(0).forEach(value -> firstValues.putIfAbsent(key, value.value()));
@@ -92,6 +103,14 @@ final class Proposals {
             known.put(whole.round(), whole);
         }
         return whole;
+    }
+
+    ProposePart restore(ProposeByReference propose) {
+        ProposePart restored = CommitReferences.restore(propose, records::get);
+        if (restored == null) {
+            throw new Violation("rule 32: no intent that the round deletes has the objects of " + propose);
+        }
+        return restored;
     }
 
     Journal onPart(int shard, PartialRound part) {

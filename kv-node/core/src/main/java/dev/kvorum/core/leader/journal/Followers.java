@@ -2,11 +2,13 @@ package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ProposeByReference;
 import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.PartialRound;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.NodeId;
+import org.jspecify.annotations.Nullable;
 
 /** Sends a leader's rounds to the replicas, itself included, and repeats them for those that lag (rule 18). */
 final class Followers {
@@ -45,10 +47,17 @@ final class Followers {
         sendLast(Majority.ALL, durability);
     }
 
-    void propose(PartialRound part, Durability durability) {
+    void propose(PartialRound part, @Nullable CommitReferences references, Durability durability) {
         log.add(part);
         retry.begin(here.nowMs(), leadership.lane.unacknowledgedBytes() + part.changes().length);
-        sendLast(Majority.ALL, durability);
+        if (references == null) {
+            sendLast(Majority.ALL, durability);
+            return;
+        }
+        int self = leadership.majority.of(here.self);
+        sendLast(self, durability);
+        var rest = new ProposePart(here.nextId(), leadership.shard, references.rest(), durability);
+        leadership.send(~self, new ProposeByReference(rest, references.objects()));
     }
 
     private void sendLast(int replicas, Durability durability) {

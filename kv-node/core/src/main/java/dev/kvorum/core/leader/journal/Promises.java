@@ -1,6 +1,7 @@
 package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage.ProposeByReference;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
@@ -208,6 +209,20 @@ public final class Promises {
             lane.send(from, new Lagging(propose.id(), propose.shard(), part.term()));
         } else {
             accept(shard, from, propose.id(), propose.durability());
+        }
+    }
+
+    /** Rule 32. A round that cannot be restored counts as missed. */
+    public void onProposeByReference(NodeId from, ProposeByReference propose) {
+        ProposePart rest = propose.rest();
+        if (!admits(from, propose, rest.shard(), rest.part().term())) {
+            return;
+        }
+        ProposePart restored = CommitReferences.restore(propose, shard(rest.shard()).kept.log::newest);
+        if (restored == null) {
+            lane.send(from, new Lagging(rest.id(), rest.shard(), rest.part().term()));
+        } else {
+            onProposePart(from, restored);
         }
     }
 

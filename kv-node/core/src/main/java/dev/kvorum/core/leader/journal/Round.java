@@ -21,6 +21,9 @@ final class Round {
 
         boolean isPatch;
 
+        /** Whether the object comes from an intent that the round commits. */
+        boolean isInIntent;
+
         Change(StoredObject stored, KvObject former) {
             this.stored = stored;
             this.former = former;
@@ -46,6 +49,20 @@ final class Round {
 
     Round(long number) {
         this.number = number;
+    }
+
+    boolean isInIntent(Key key) {
+        Change change = changes.get(key);
+        return change != null && change.isInIntent && !change.isPatch;
+    }
+
+    boolean hasObjectsOfIntents() {
+        for (Change change : changes.values()) {
+            if (change.isInIntent && !change.isPatch) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A decided round may be retained for long, and must not keep objects that are published meanwhile. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** What one leader's journal holds: the unpublished objects, and the rounds that brought them (rules 5 and 19). */
@@ -93,11 +94,17 @@ final class Rounds {
         long more = sizeOf(stored) - (earlier == null ? 0 : sizeOf(earlier.stored));
         if (earlier != null) {
             earlier.stored = stored;
+            earlier.isInIntent = false;
         }
         next.bytes += more;
         room.count(0, more);
         hold(stored);
         return want();
+    }
+
+    /** The key's change in the next round comes from an intent. */
+    void onCommitted(Key key) {
+        Objects.requireNonNull(next.changes.get(key)).isInIntent = true;
     }
 
     /** The next round commits a staged change with these objects. */

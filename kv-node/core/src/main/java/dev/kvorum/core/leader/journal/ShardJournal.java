@@ -235,12 +235,22 @@ public final class ShardJournal {
     }
 
     /**
-     * Puts an object of an accepted offer, or of an intent that commits, into the next round, and returns that round.
+     * Puts an object of an accepted offer into the next round, and returns that round.
      *
      * @param former the object that it replaces, if the key is not held
      */
     public long change(StoredObject stored, KvObject former) {
         return keys.change(stored, former);
+    }
+
+    /** The same for an object of an intent, which must be deleted in the same round. */
+    public long commit(StoredObject stored) {
+        long round = change(stored, KvObject.ABSENT);
+        if (stored.object().valueBytes() > rounds.room.repeatedBytes()
+                && here.table().has(Feature.PUBLICATION_BY_REFERENCE)) {
+            rounds.onCommitted(stored.key());
+        }
+        return round;
     }
 
     /** Asks for another round, and returns its number. */
@@ -432,8 +442,8 @@ public final class ShardJournal {
             round.senders = completions.forRound();
             boolean mayBePartial = round.number > 1 && here.table().has(Feature.PARTIAL_ROUNDS);
             List<Patch> patches = mayBePartial ? patches(round) : adopted.patchesFor(round);
-            if (mayBePartial && (!patches.isEmpty() || !isWorthRepeating(round))) {
-                followers.propose(part(round, patches), durability);
+            if (mayBePartial && (!patches.isEmpty() || round.hasObjectsOfIntents() || !isWorthRepeating(round))) {
+                proposePart(round, patches, durability);
             } else {
                 followers.propose(whole(round, patches, ancestors), durability);
             }
@@ -462,7 +472,7 @@ public final class ShardJournal {
             return rounds.room.heldBytes() - round.bytes <= rounds.room.repeatedBytes() && adopted.isEmpty();
         }
 
-        private PartialRound part(Round round, List<Patch> patches) {
+        private void proposePart(Round round, List<Patch> patches, Durability durability) {
             List<StoredObject> objects = new ArrayList<>(round.changes.size() - patches.size());
             for (Round.Change change : round.changes.values()) {
                 if (!change.isPatch) {
@@ -473,7 +483,10 @@ public final class ShardJournal {
                     new Journal(leadership.term, round.number, round.time, objects, List.of(), round.senders, patches);
             PartialRound part = PartialRound.of(changes, rounds.published());
             rounds.resize(round, part.changes().length);
-            return part;
+            CommitReferences references = round.hasObjectsOfIntents()
+                    ? CommitReferences.of(changes, part.published(), round::isInIntent)
+                    : null;
+            followers.propose(part, references, durability);
         }
 
         private Journal whole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {

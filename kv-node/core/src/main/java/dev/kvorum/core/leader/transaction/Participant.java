@@ -372,7 +372,7 @@ final class Participant {
     }
 
     private void apply(Intent intent, long revision) {
-        change(intent.changes(), revision);
+        intent.changes().forEach((key, object) -> changedRound = journal.commit(at(revision, new StoredObject(key, object))));
         StoredObject commit = intent.commitRecord();
         if (commit != null) {
             journal.commitStaged(
@@ -383,14 +383,11 @@ final class Participant {
 
     /** Puts the changes of the coordinator's own slot into the next round, and frees their keys. */
     void commitOwnSlot(Branch branch, Map<Key, KvObject> changes) {
-        change(changes, leadership.clock.nextTime());
-        locks.release(branch, key -> key.slot() == branch.attempt.slot());
-        endIfEmpty(branch);
-    }
-
-    private void change(Map<Key, KvObject> changes, long revision) {
+        long revision = leadership.clock.nextTime();
         changes.forEach((key, object) ->
                 changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT));
+        locks.release(branch, key -> key.slot() == branch.attempt.slot());
+        endIfEmpty(branch);
     }
 
     /** Rule T8. */
