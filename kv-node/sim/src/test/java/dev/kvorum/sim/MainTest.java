@@ -54,6 +54,8 @@ class MainTest {
         "--seed,x,--seed is a whole number",
         "--scenario,storm,there is no scenario \"storm\"",
         "--bug,typo,there is no bug \"typo\" to plant",
+        "--row,typo,no row has \"typo\" in its name",
+        "--clients,257,--clients is at most 256",
         "--speed,1,Unknown options: '--speed'",
     })
     void refusesWhatItDoesNotKnowAndSaysHowItIsUsed(String name, String value, String message) {

@@ -3,6 +3,8 @@ package dev.kvorum.sim.cost;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kvorum.core.lane.ReplicationConfig;
+import dev.kvorum.core.node.outlier.OutlierDetector;
+import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.engine.Luck;
@@ -31,7 +33,7 @@ public final class CalmCluster {
     private static final int SHARDS = 256;
     private static final int LONGER_MS = 10;
     private static final int LONE_REQUESTS = 40;
-    private static final int REQUESTS_FOR_EACH_OF_MANY = 15;
+    private static final int REQUESTS_FOR_EACH_OF_MANY = 10;
     private static final int LOADING_CLIENTS = 48;
     private static final int IDLE_SECONDS = 10;
 
@@ -62,7 +64,9 @@ public final class CalmCluster {
         Healing healing = Healing.standard().with(Healing.LeaderBucket.BESIDE_BOTH_REDIS);
         this.world = new World(settings, healing, Luck.of(seed), Trail.silent(), meter);
         world.becomeSteady();
+        world.detectOutliers(OutlierDetector.FIRST_WAIT_MS);
         new Scaling(world, world.nodes(), this::patience).bootstrap();
+        world.nodes().forEach(node -> node.broker().step(new BrokerInput.Enabled()));
         Workload warming = Workload.set(Workload.Bucket.CROSS_SLOT);
         run(warming.bucket(), requests(warming, 6 * SHARDS), world.nodes(), NODES);
         pass(5 * SETTLE_US);
@@ -133,8 +137,8 @@ public final class CalmCluster {
                 .mapToObj(number -> new Client(world, nodes.get(number % nodes.size()), bucket, number + 1, unsent))
                 .toList();
         clients.forEach(Client::sendNext);
-        patience().until("all requests are answered", 100, () -> clients.stream()
-                .allMatch(Client::isDone));
+        patience()
+                .until("all requests are answered", 100, () -> clients.stream().allMatch(Client::isDone));
         return clients.stream().mapToLong(Client::waitedUs).sum() / 1_000.0 / requests.size();
     }
 

@@ -271,7 +271,8 @@ final class Client implements Shell, Input {
                 case ClientReply.Value value -> !value.object().isAbsent();
                 case ClientReply.Written _ -> true;
                 case ClientReply.Answered answered -> answered.answer() instanceof Answer.Int(long n) && n > 0;
-                case ClientReply.Ran ran -> ran.failure() == null && ran.steps().stream().allMatch(Reply::isSuccess);
+                case ClientReply.Ran ran ->
+                    ran.failure() == null && ran.steps().stream().allMatch(Reply::isSuccess);
                 default -> false;
             };
         }

@@ -101,6 +101,7 @@ final class Meter implements Witness {
     public void onEncoded(ReplicationMessage message, int bytes) {
         boolean isBackground = message instanceof ReplicationMessage.Probe
                 || message instanceof ReplicationMessage.ProbeAnswer
+                || message instanceof ReplicationMessage.ForBroker
                 || message instanceof ReplicationMessage.Comparing
                 || message instanceof ReplicationMessage.Sweeping;
         (isBackground ? background : messages).add(typeOf(message), 1, bytes);
