@@ -70,7 +70,7 @@ public final class StoredLibraries {
             throw new CommandError(
                     "ERR value_too_large the libraries of a bucket have at most " + MAX_BYTES + " bytes together");
         }
-        var edit = new Edit(Kind.BYTES, "", out.toBytes(), 0, Edit.Basis.VALUE, 0);
+        var edit = new Edit(Kind.BYTES, Library.CONTENT_TYPE, out.toBytes(), 0, Edit.Basis.VALUE, 0);
         cells.draft.change(loadedKey(), all.isEmpty() ? Edit.deletion(Edit.Basis.VALUE, 0) : edit);
         known = all;
     }

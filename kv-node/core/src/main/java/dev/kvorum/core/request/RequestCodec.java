@@ -1,10 +1,12 @@
 package dev.kvorum.core.request;
 
 import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
@@ -52,6 +54,7 @@ public final class RequestCodec {
     private static final int PARTICIPATED = 10;
     private static final int NO_ROOM = 11;
     private static final int ANSWERED_WITH_USES = 20;
+    private static final int LIBRARIES_OF_LINK = 30;
 
     /** Up to this size, a fingerprint covers the text of each call, so that receipts from below level 18 match. */
     private static final int MAX_HASHED_REPEATS_BYTES = 1 << 20;
@@ -276,11 +279,22 @@ public final class RequestCodec {
     }
 
     private static void writeValue(ClientReply.Value value, WireWriter out) {
+        byte[] object = value.object().encode();
+        if (out.shares(object.length) && holdsLibraries(value.object())) {
+            writeAchieved(value.achieved(), out.putByte(LIBRARIES_OF_LINK).putShared(object).putLong(value.nowHlcMs()));
+            out.putLong(value.decidedHlc());
+            return;
+        }
         out.putByte(value.decidedHlc() == 0 ? VALUE : DECIDED_VALUE);
-        writeAchieved(value.achieved(), out.putBytes(value.object().encode()).putLong(value.nowHlcMs()));
+        writeAchieved(value.achieved(), out.putBytes(object).putLong(value.nowHlcMs()));
         if (value.decidedHlc() != 0) {
             out.putLong(value.decidedHlc());
         }
+    }
+
+    private static boolean holdsLibraries(KvObject object) {
+        Sibling latest = object.latest();
+        return latest != null && latest.contentType().equals(Library.CONTENT_TYPE);
     }
 
     private static void writeWritten(ClientReply.Written written, WireWriter out) {
@@ -324,8 +338,8 @@ public final class RequestCodec {
 
     private static ClientReply readReply(int tag, WireReader in) {
         return switch (tag) {
-            case VALUE, DECIDED_VALUE -> {
-                KvObject object = KvObject.decode(in.getBytes());
+            case VALUE, DECIDED_VALUE, LIBRARIES_OF_LINK -> {
+                KvObject object = KvObject.decode(tag == LIBRARIES_OF_LINK ? in.getShared() : in.getBytes());
                 long nowHlcMs = in.getLong();
                 yield new ClientReply.Value(object, nowHlcMs, readAchieved(in), tag == VALUE ? 0 : in.getLong());
             }

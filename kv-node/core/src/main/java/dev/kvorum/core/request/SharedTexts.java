@@ -3,11 +3,11 @@ package dev.kvorum.core.request;
 import dev.kvorum.core.resp.ScriptWords;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.wire.MalformedException;
-import dev.kvorum.core.wire.WireReader;
-import dev.kvorum.core.wire.WireWriter;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The texts of the {@link ScriptWords} that the steps of one request have had so far. */
 public final class SharedTexts {
@@ -35,16 +35,16 @@ public final class SharedTexts {
         return 0;
     }
 
-    void write(ScriptWords script, WireWriter out) {
+    void write(ScriptWords script, Consumer<byte[]> firstText) {
         if (bySha.put(script.sha(), script.text()) == null) {
-            out.putBytes(script.text());
+            firstText.accept(script.text());
         }
     }
 
-    Words read(Words withSha, WireReader in) {
+    Words read(Words withSha, Supplier<byte[]> firstText) {
         if (withSha.size() < 2) {
             throw new MalformedException("a script without its SHA-1");
         }
-        return ScriptWords.of(withSha, bySha.computeIfAbsent(withSha.text(1), _ -> in.getBytes()));
+        return ScriptWords.of(withSha, bySha.computeIfAbsent(withSha.text(1), _ -> firstText.get()));
     }
 }

@@ -16,6 +16,9 @@ public record Library(String name, String text, List<Member> functions) {
     public static final String BAD_NAME = "Library names can only contain letters, numbers, or underscores(_)"
             + " and must be at least one character long";
 
+    /** Marks the value that stores a bucket's libraries. Calls read it again and again, so links keep it. */
+    public static final String CONTENT_TYPE = "application/x-kvorum-libraries";
+
     /** One function. As in Redis, the case of its name does not matter. */
     public record Member(String name, @Nullable String description, List<String> flags) {}
 

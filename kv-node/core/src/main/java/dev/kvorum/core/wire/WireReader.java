@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what {@link WireWriter} wrote. Every length is checked against what is left before anything is allocated.
@@ -23,6 +24,7 @@ public final class WireReader {
     private final byte[] bytes;
     private final int end;
     private int position;
+    private @Nullable ReceivedTexts texts;
 
     public WireReader(byte[] bytes) {
         this(bytes, 0, bytes.length);
@@ -124,6 +126,19 @@ public final class WireReader {
 
     public byte[] getBytes() {
         return getRaw(getCount(1));
+    }
+
+    /** Lets {@link #getShared} use the texts of the link on which these bytes have arrived. */
+    public void shareBy(ReceivedTexts ofLink) {
+        texts = ofLink;
+    }
+
+    /** Reads what {@link WireWriter#putShared} wrote. Later calls return the same array, so it must not be changed. */
+    public byte[] getShared() {
+        if (texts == null) {
+            throw new MalformedException("a text of a link outside its frames, at offset " + position);
+        }
+        return texts.read(this);
     }
 
     public String getText() {

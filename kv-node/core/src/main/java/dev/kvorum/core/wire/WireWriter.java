@@ -6,7 +6,9 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes values into an array that grows as needed. {@link #reset} keeps the array for the next use. Not thread-safe.
@@ -19,6 +21,7 @@ public final class WireWriter {
 
     private byte[] bytes;
     private int size;
+    private @Nullable SentTexts texts;
 
     public WireWriter() {
         this(256);
@@ -98,6 +101,22 @@ public final class WireWriter {
     /** Appends the length, then the bytes. */
     public WireWriter putBytes(byte[] source) {
         return putVar(source.length).putRaw(source);
+    }
+
+    /** Only the frames of a link have such texts. So whatever is stored or hashed holds each text itself. */
+    public void shareBy(@Nullable SentTexts ofLink) {
+        texts = ofLink;
+    }
+
+    /** Whether {@link #putShared} takes a text of this length. The caller must tell the reader by a flag. */
+    public boolean shares(int textBytes) {
+        return texts != null && texts.takes(textBytes);
+    }
+
+    /** Appends the text, or only its number if the link has carried it. The array must not change afterwards. */
+    public WireWriter putShared(byte[] text) {
+        Objects.requireNonNull(texts).write(text, this);
+        return this;
     }
 
     /** Appends the count, and then lets {@code write} append each element. */

@@ -22,12 +22,14 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.turn.Deferrals;
 import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.door.BrokerShell;
+import dev.kvorum.core.wire.SentTexts;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.ReplySink;
@@ -571,6 +573,8 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
 
     /** Makes this loop's lanes use a new ring and new bucket settings. */
     public void adopt(CurrentRing founded) {
+        int nodes = founded.ring().nodes().size();
+        outbox.keepTexts(founded.has(Feature.TEXTS_OF_LINKS) ? SentTexts.roomBytes(nodes) : 0);
         // Most reports of a barrier change nothing for the lanes, each of which would look at every shard.
         ReplicationInput rows = Rows.of(founded.ring(), founded.state());
         if (data != null && !rows.equals(adopted)) {

@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.state.memory.Charges;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.SentTexts;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
@@ -33,6 +34,7 @@ public final class Outbox {
 
     private static final class Waiting {
         final PeerLink link;
+        final SentTexts texts;
         FrameWriter frame = new FrameWriter();
         boolean due;
         boolean hasReply;
@@ -40,6 +42,7 @@ public final class Outbox {
 
         Waiting(PeerLink link) {
             this.link = link;
+            this.texts = link.newTexts();
         }
     }
 
@@ -52,6 +55,7 @@ public final class Outbox {
     private final AtomicInteger framesWithReplies = new AtomicInteger();
     private boolean isFlushDue;
     private long sentBytes;
+    private int textRoomBytes;
 
     /**
      * Creates the outbox of one event loop.
@@ -82,6 +86,11 @@ public final class Outbox {
         }
         peers.remove(link.peer);
         return true;
+    }
+
+    /** Lets each link keep so many bytes of {@link SentTexts}. Older nodes need 0, with which it begins. */
+    public void keepTexts(int roomBytes) {
+        textRoomBytes = roomBytes;
     }
 
     /** The bytes for this node that its socket has not taken yet. */
@@ -137,7 +146,8 @@ public final class Outbox {
             flushSoon();
             toFlush.add(waiting);
         }
-        waiting.frame.add(message);
+        waiting.texts.resize(textRoomBytes);
+        waiting.frame.add(message, waiting.texts);
         if (waiting.frame.sizeBytes() > FRAME_BYTES) {
             write(waiting);
             waiting.frame = new FrameWriter();

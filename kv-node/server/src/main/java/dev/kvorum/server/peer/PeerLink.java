@@ -5,6 +5,7 @@ import dev.kvorum.core.node.link.FrameReader;
 import dev.kvorum.core.node.link.FrameWriter;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.SentTexts;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.TurnBudget;
@@ -48,6 +49,8 @@ public final class PeerLink {
     private final PeerLinks.Self self;
     private final AtomicLong waitingBytes = new AtomicLong();
     private final AtomicLong dropped = new AtomicLong();
+    private final AtomicInteger writers = new AtomicInteger();
+    private boolean isMalformed;
     private long witnessed;
     private long busyMs;
     private volatile LinkSocket reading;
@@ -94,7 +97,7 @@ public final class PeerLink {
     }
 
     void onBytes(LinkSocket from, Buffer piece) {
-        if (from.equals(reading)) {
+        if (from.equals(reading) && !isMalformed) {
             long startMs = Clock.nowMs();
             reader.feed(piece.getBytes());
             receive(from);
@@ -129,6 +132,8 @@ public final class PeerLink {
                 readFromSuccessor();
             }
         } catch (MalformedException malformed) {
+            // The socket closes later, and no message may overtake the one that could not be read.
+            isMalformed = true;
             LOG.warn("link from {} closed: {}", from.socket().remoteAddress(), malformed.getMessage());
             close();
         }
@@ -214,6 +219,11 @@ public final class PeerLink {
     boolean takes(int gatheredBytes, Allowance all) {
         long leftBytes = all.mostBytes() - all.usedBytes();
         return waitingBytes.get() + gatheredBytes <= Math.clamp(leftBytes, LEAST_WAITING_BYTES, MAX_WAITING_BYTES);
+    }
+
+    /** Each event loop calls this once. The texts last as long as the reader at the other end, also with a successor. */
+    SentTexts newTexts() {
+        return new SentTexts(writers.getAndIncrement());
     }
 
     void onDropped() {

@@ -2,9 +2,11 @@ package dev.kvorum.sim.transactions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Watched;
 import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.resp.ScriptWords;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
@@ -12,6 +14,7 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.linear.ListTransaction;
 import dev.kvorum.sim.linear.ListTransaction.Fate;
+import dev.kvorum.sim.world.ChainScript;
 import dev.kvorum.sim.world.Databases;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -68,12 +71,18 @@ final class ListRequest {
 
     /** Runs the simulator's script, which declares the first key and reaches two of the others. */
     void readByScript(String command, List<String> keys) {
-        commands.add(words(keys.subList(1, keys.size()), command, "", "1", keys.getFirst(), ""));
+        commands.add(script(command, keys, ""));
     }
 
     void appendByScript(List<String> keys) {
         appends.add(keys.getFirst());
-        commands.add(words(keys.subList(1, keys.size()), "EVAL", "", "1", keys.getFirst(), number + ","));
+        commands.add(script("EVAL", keys, number + ","));
+    }
+
+    private static Words script(String command, List<String> keys, String tail) {
+        byte[] text = ChainScript.textFor(keys.getFirst());
+        List<String> choices = keys.subList(1, keys.size());
+        return ScriptWords.of(words(choices, command, ScriptTexts.sha(text), "1", keys.getFirst(), tail), text);
     }
 
     /** Must be the last command. The prefix says in which database. */

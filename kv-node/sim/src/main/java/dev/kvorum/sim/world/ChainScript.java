@@ -10,21 +10,31 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Library;
 import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * The script engine of simulated nodes. The script with the empty text reads its declared key and two undeclared ones,
+ * The script engine of simulated nodes. The script of {@link #textFor} reads its declared key and two undeclared ones,
  * each chosen among its further arguments by the value before. Unless its first argument is empty, it appends that to
  * the first and the last of them. It answers with the three names and their former values. It uses each key in the
- * {@linkplain Databases database} that its name says. Any other text is a pattern for {@link #toggle}.
+ * {@linkplain Databases database} that its name says. A text that ends with a star is a pattern for {@link #toggle}.
  */
-final class ChainScript implements ScriptEngine, ScriptTexts {
+public final class ChainScript implements ScriptEngine, ScriptTexts {
     static final Scripts SCRIPTS = new Scripts(new ChainScript(), new ChainScript(), () -> false);
+
+    private ChainScript() {}
+
+    /** Each declared key has a text of its own, so that a script fails if it runs with the text of another. */
+    public static byte[] textFor(String key) {
+        return ("-- This script is long enough for a link to keep it. It follows a chain from " + key).getBytes(UTF_8);
+    }
 
     @Override
     public Answer run(byte[] text, List<byte[]> keys, List<byte[]> arguments, Caller caller) {
-        if (text.length > 0) {
+        if (new String(text, UTF_8).endsWith("*")) {
             return toggle(new String(text, UTF_8), new String(arguments.getFirst(), UTF_8), caller);
+        } else if (!Arrays.equals(text, textFor(new String(keys.getFirst(), UTF_8)))) {
+            return Answer.error("ERR this is not the text that the client has sent");
         }
         List<String> choices = new ArrayList<>();
         arguments.forEach(argument -> choices.add(new String(argument, UTF_8)));

@@ -2,8 +2,11 @@ package dev.kvorum.sim.world;
 
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.node.link.FrameReader;
+import dev.kvorum.core.wire.ReceivedTexts;
+import dev.kvorum.core.wire.SentTexts;
 import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +35,13 @@ final class Connection {
         long lastArrivalUs;
         long lastHeardUs;
         final ArrayDeque<byte[]> held = new ArrayDeque<>();
-        final FrameReader reader = new FrameReader();
+        final ReceivedTexts received = new ReceivedTexts();
+        final FrameReader reader = new FrameReader(received);
+
+        /** For each event loop of the node. */
+        final TreeMap<Integer, SentTexts> sent = new TreeMap<>();
+
+        byte @Nullable [] lastFrame;
 
         End(Node node) {
             this.node = node;

@@ -3,11 +3,16 @@ package dev.kvorum.sim.world;
 import dev.kvorum.core.authority.Greeting;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.node.Greetings;
+import dev.kvorum.core.node.link.FrameReader;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.SentTexts;
 import dev.kvorum.sim.engine.Costs;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Connection.End;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +28,7 @@ final class Links {
     private static final long SILENT_US = 10_000_000;
     private static final long SWEEP_US = 500_000;
     private static final long LATE_US = 100_000;
+    private static final int TEXT_ROOM_BYTES = 512;
 
     private final Node node;
     private final World world;
@@ -239,6 +245,13 @@ final class Links {
                                         > world.schedule().nowUs() + LATE_US);
     }
 
+    /** The texts of a loop on an open link. It has room for only a few, so that it often forgets one. */
+    SentTexts texts(int peer, int loop) {
+        SentTexts texts = Objects.requireNonNull(current[peer]).end(node).sent.computeIfAbsent(loop, SentTexts::new);
+        texts.resize(world.healing().has(Feature.TEXTS_OF_LINKS) ? TEXT_ROOM_BYTES * (1 + node.life() % 4) : 0);
+        return texts;
+    }
+
     void send(int peer, byte[] frame) {
         Connection connection = current[peer];
         if (connection == null) {
@@ -282,6 +295,9 @@ final class Links {
         Node from = connection.other(receiver).node;
         World world = receiver.node.world();
         if (!receiver.isOfThisLife() || !receiver.open) {
+            if (receiver.isOfThisLife()) {
+                receiver.held.forEach(frame -> lose(receiver, frame));
+            }
             receiver.held.clear();
         } else if (!world.network().isOpen(from.index(), receiver.node.index())) {
             world.schedule().after(world.network().delayUs() + 200_000, () -> release(connection, receiver));
@@ -300,6 +316,7 @@ final class Links {
 
     private void take(End receiver, byte[] frame) {
         if (!receiver.open) {
+            lose(receiver, frame);
             return;
         }
         receiver.lastHeardUs = world.schedule().nowUs();
@@ -307,7 +324,25 @@ final class Links {
         checksum.update(frame);
         world.trail().mix(checksum.getValue());
         receiver.reader.feed(frame);
-        receiver.loop.receive(receiver.shown().node(), receiver.reader);
+        read(receiver, frame, () -> receiver.loop.receive(receiver.shown().node(), receiver.reader));
         node.authority().volume().witness(receiver.shown().volume().volume(), receiver.reader.syncedCommit());
+    }
+
+    /** Loses the messages but not their texts, because this end may still open, and TCP would have left no gap. */
+    private static void lose(End receiver, byte[] frame) {
+        var reader = new FrameReader(receiver.received);
+        reader.feed(frame);
+        read(receiver, frame, () -> reader.drain(0, _ -> {}));
+    }
+
+    /** A frame that arrives twice, as none does with TCP, may name a text that its first copy has displaced. */
+    @SuppressWarnings("ReferenceEquality")
+    private static void read(End receiver, byte[] frame, Runnable drain) {
+        try {
+            drain.run();
+        } catch (MalformedException malformed) {
+            Violation.unless(frame == receiver.lastFrame, "link: %s cannot read a frame: %s", receiver.node, malformed);
+        }
+        receiver.lastFrame = frame;
     }
 }

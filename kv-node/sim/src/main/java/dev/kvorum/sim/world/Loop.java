@@ -455,7 +455,7 @@ public final class Loop implements LaneLoop.Shell {
         if (node.links().reaches(peer, to)) {
             clocks.before(to, message, node.broker().clock(), node.broker());
             world.costs().onSent(node.index(), Costs.Part.LANES, 1, 0);
-            frames[peer].add(message);
+            frames[peer].add(message, node.links().texts(peer, number));
             unsent.set(peer);
         }
     }

@@ -3,6 +3,7 @@ package dev.kvorum.core.node.link;
 import dev.kvorum.core.lane.ReplicationCodec;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.wire.MalformedException;
+import dev.kvorum.core.wire.ReceivedTexts;
 import dev.kvorum.core.wire.WireReader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,16 @@ public final class FrameReader {
 
     private final Frames frames = new Frames();
     private final LinkAge age = new LinkAge();
+    private final ReceivedTexts texts;
     private long syncedCommit;
+
+    public FrameReader() {
+        this(new ReceivedTexts());
+    }
+
+    public FrameReader(ReceivedTexts texts) {
+        this.texts = texts;
+    }
 
     /** Appends bytes that were received on the connection. */
     public void feed(byte[] piece) {
@@ -44,6 +54,7 @@ public final class FrameReader {
             long ageMs = age.ageMs(in.getLong(), nowMs);
             skipWallClock(in);
             syncedCommit = Math.max(syncedCommit, in.getLong());
+            in.shareBy(texts);
             while (in.remaining() > 0) {
                 ReplicationMessage message = ReplicationCodec.read(in);
                 out.accept(ageMs == 0 ? message : message.aged(ageMs));

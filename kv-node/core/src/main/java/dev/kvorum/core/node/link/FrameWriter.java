@@ -3,10 +3,12 @@ package dev.kvorum.core.node.link;
 import dev.kvorum.core.lane.ReplicationCodec;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.wire.SentTexts;
 import dev.kvorum.core.wire.WireWriter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the messages that an event loop sends to one other node during one iteration into a single frame. The frame
@@ -33,8 +35,15 @@ public final class FrameWriter {
         return isFinished ? HEAD_BYTES : out.size();
     }
 
+    /** Adds a message with its whole texts. */
     public void add(ReplicationMessage message) {
+        add(message, null);
+    }
+
+    /** Adds a message without the texts that the link has carried. The frame must then be sent, or the link closed. */
+    public void add(ReplicationMessage message, @Nullable SentTexts texts) {
         beginIfFinished();
+        out.shareBy(texts);
         if (message instanceof ReplicationMessage.Forward forward
                 && forward.request().operation().weight() > MANY_STEPS) {
             // Growing step by step would leave three times a large transaction as garbage.
