@@ -7,6 +7,7 @@ import dev.kvorum.core.redis.ScriptTexts;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.server.data.Loop;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -29,7 +30,7 @@ class ScriptsIT extends OnRealNodes {
         nodes.buckets.add(BucketSettings.named("locks").with(new BucketTraits(false, false, 10_240, true)));
         nodes.buckets.add(BucketSettings.led("slots").with(new BucketTraits(false, true, 10_240, true)));
         nodes.foundAll();
-        nodes.awaitFeature(Feature.SHARED_SCRIPTS);
+        nodes.awaitFeature(Feature.TEXTS_OF_LINKS);
         nodes.awaitFirstHomes();
         LoopbackNodes.awaitTrue(
                 "the slot has a leader", () -> ask(0, "redis", "EXISTS|n").equals(":0"));
@@ -43,9 +44,41 @@ class ScriptsIT extends OnRealNodes {
         aQuorumBucketAllowsOneKey();
         List.of("redis", "locks", "slots").forEach(this::aLibraryBelongsToItsBucketAtEveryNode);
         someThingsNeedOneSlot();
+        aTextCrossesEachLinkOnce();
         aScriptListsKeysAndWaitCountsTheirReplicas();
         aNodeThatStartsCopiesTheLoadedScripts();
         librariesOutlastARestartOfAllNodes();
+    }
+
+    private void aTextCrossesEachLinkOnce() {
+        String text = " ".repeat(100_000) + COUNT;
+        String evalsha = "EVALSHA|" + ScriptTexts.sha(text.getBytes(UTF_8)) + "|1|once";
+        for (String bucket : List.of("redis", "locks", "slots")) {
+            for (String call : List.of("EVAL|" + text + "|1|once", evalsha, "FCALL|add|1|once")) {
+                callThroughAll(bucket, call);
+                long beforeBytes = sentBytes();
+                for (int round = 0; round < 5; round++) {
+                    callThroughAll(bucket, call);
+                }
+                assertThat(sentBytes() - beforeBytes)
+                        .as("%.7s in %s sends less than half of its 20 forwarded texts", call, bucket)
+                        .isLessThan(10L * text.length());
+            }
+        }
+    }
+
+    private void callThroughAll(String bucket, String call) {
+        for (int node = 0; node < 3; node++) {
+            assertThat(ask(node, bucket, call)).startsWith(":");
+            assertThat(ask(node, bucket, "MULTI", "SET|once|0", call, "EXEC")).startsWith("*2 +OK :");
+        }
+    }
+
+    private long sentBytes() {
+        return Stream.of(0, 1, 2)
+                .flatMap(node -> nodes.server(node).process().loops().stream())
+                .mapToLong(Loop::sentBytes)
+                .sum();
     }
 
     private void aLibraryBelongsToItsBucketAtEveryNode(String bucket) {

@@ -22,11 +22,14 @@ import java.util.List;
 public final class ChainScript implements ScriptEngine, ScriptTexts {
     static final Scripts SCRIPTS = new Scripts(new ChainScript(), new ChainScript(), () -> false);
 
+    private static final int TEXTS = 4;
+
     private ChainScript() {}
 
-    /** Each declared key has a text of its own, so that a script fails if it runs with the text of another. */
+    /** The declared key chooses one of a few texts, and the script fails if it runs with another. */
     public static byte[] textFor(String key) {
-        return ("-- This script is long enough for a link to keep it. It follows a chain from " + key).getBytes(UTF_8);
+        int number = Math.floorMod(key.hashCode(), TEXTS);
+        return ("-- This script is long enough for a link to keep its text. Its number is " + number).getBytes(UTF_8);
     }
 
     @Override

@@ -28,7 +28,7 @@ final class Links {
     private static final long SILENT_US = 10_000_000;
     private static final long SWEEP_US = 500_000;
     private static final long LATE_US = 100_000;
-    private static final int TEXT_ROOM_BYTES = 512;
+    private static final int TEXT_ROOM_BYTES = 256;
 
     private final Node node;
     private final World world;
@@ -248,7 +248,7 @@ final class Links {
     /** The texts of a loop on an open link. It has room for only a few, so that it often forgets one. */
     SentTexts texts(int peer, int loop) {
         SentTexts texts = Objects.requireNonNull(current[peer]).end(node).sent.computeIfAbsent(loop, SentTexts::new);
-        texts.resize(world.healing().has(Feature.TEXTS_OF_LINKS) ? TEXT_ROOM_BYTES * (1 + node.life() % 4) : 0);
+        texts.resize(world.healing().has(Feature.TEXTS_OF_LINKS) ? TEXT_ROOM_BYTES * (1 + peer % 3) : 0);
         return texts;
     }
 
