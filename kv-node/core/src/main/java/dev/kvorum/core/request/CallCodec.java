@@ -65,7 +65,9 @@ final class CallCodec {
             words = texts.read(words, (flags & TEXT_OF_LINK) == 0 ? in::getBytes : in::getShared);
         }
         var grant = new Grant(in.getList(1, WireReader::getBytes), in.getList(1, WireReader::getBytes)).shared();
-        List<Library> libraries = (flags & HAS_LIBRARIES) == 0 ? List.of() : Library.readAll((flags & LIBRARIES_OF_LINK) == 0 ? in : new WireReader(in.getShared()));
+        List<Library> libraries = (flags & HAS_LIBRARIES) == 0
+                ? List.of()
+                : Library.readAll((flags & LIBRARIES_OF_LINK) == 0 ? in : new WireReader(in.getShared()));
         return new Operation.Call(
                 words, keys, (flags & ONLY_READS) != 0, grant, libraries, (flags & REPORTS_USES) != 0);
     }

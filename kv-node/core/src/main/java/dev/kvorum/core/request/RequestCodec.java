@@ -281,7 +281,9 @@ public final class RequestCodec {
     private static void writeValue(ClientReply.Value value, WireWriter out) {
         byte[] object = value.object().encode();
         if (out.shares(object.length) && holdsLibraries(value.object())) {
-            writeAchieved(value.achieved(), out.putByte(LIBRARIES_OF_LINK).putShared(object).putLong(value.nowHlcMs()));
+            writeAchieved(
+                    value.achieved(),
+                    out.putByte(LIBRARIES_OF_LINK).putShared(object).putLong(value.nowHlcMs()));
             out.putLong(value.decidedHlc());
             return;
         }

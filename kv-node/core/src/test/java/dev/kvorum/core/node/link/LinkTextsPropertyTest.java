@@ -216,7 +216,8 @@ class LinkTextsPropertyTest {
     private static ReplicationMessage libraries(int number, int sizeBytes) {
         byte[] value = text(number, sizeBytes).getBytes(UTF_8);
         var stored = new Sibling(new Dot(1, 1), Kind.BYTES, Library.CONTENT_TYPE, 0, 1, new byte[0], value);
-        return new Forwarded(1, new ClientReply.Value(KvObject.ABSENT.overwriteAll(stored), 2, Achieved.NOTHING, number));
+        return new Forwarded(
+                1, new ClientReply.Value(KvObject.ABSENT.overwriteAll(stored), 2, Achieved.NOTHING, number));
     }
 
     private static String text(int number, int sizeBytes) {
