@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The receiving end of the {@link SentTexts} of all event loops that write to one link. Only their numbers lead to these
- * texts, so no client can find one here. Not thread-safe.
+ * The receiving end of the {@link SentTexts} of all event loops that write to one link. Only their numbers lead to
+ * these texts, so no client can find one here. Not thread-safe.
  */
 public final class ReceivedTexts {
 

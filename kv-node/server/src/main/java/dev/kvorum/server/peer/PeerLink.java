@@ -221,7 +221,7 @@ public final class PeerLink {
         return waitingBytes.get() + gatheredBytes <= Math.clamp(leftBytes, LEAST_WAITING_BYTES, MAX_WAITING_BYTES);
     }
 
-    /** Each event loop calls this once. The texts last as long as the reader at the other end, also with a successor. */
+    /** Each event loop calls this once. The texts last as long as the link, also if it moves to a successor. */
     SentTexts newTexts() {
         return new SentTexts(writers.getAndIncrement());
     }
