@@ -459,7 +459,7 @@ public final class Loop implements LaneLoop.Shell {
             clocks.before(to, message, node.broker().clock(), node.broker());
             world.costs().onSent(node.index(), Costs.Part.LANES, 1, 0);
             int formerBytes = frames[peer].sizeBytes();
-            frames[peer].add(message);
+            frames[peer].add(message, node.links().texts(peer, number));
             world.witness().onEncoded(message, frames[peer].sizeBytes() - formerBytes);
             unsent.set(peer);
         }
