@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jctools.queues.varhandle.MpscUnboundedVarHandleArrayQueue;
@@ -30,6 +29,9 @@ public final class Committer implements AutoCloseable {
      */
     private static final int BATCH_BYTES = 4 << 20;
 
+    /** More would delay the write that takes it along, and would keep room in the queue and the journals. */
+    private static final int MAX_DEFERRED_BYTES = 1 << 20;
+
     private static final int QUEUE_CHUNK = 1024;
     private static final long IDLE_LOOK_NANOS = 100_000_000;
     private static final long DEFERRED_NANOS = Durability.DEFERRED_MS * 1_000_000L;
@@ -37,10 +39,15 @@ public final class Committer implements AutoCloseable {
     private final MpscUnboundedVarHandleArrayQueue<WriteOp> queue = new MpscUnboundedVarHandleArrayQueue<>(QUEUE_CHUNK);
     private final AtomicLong queuedBytes = new AtomicLong();
 
-    /** The part of {@link #queuedBytes} that may wait. It rises after them, so a race can only end the wait early. */
+    /** Of all deferred operations so far. It rises after {@link #queuedBytes}, so a race can only end a wait early. */
     private final AtomicLong deferredBytes = new AtomicLong();
 
-    private final AtomicBoolean isHurried = new AtomicBoolean();
+    /** How many of these bytes have left the queue. */
+    private final AtomicLong takenDeferredBytes = new AtomicLong();
+
+    /** Nothing is deferred until so many have left it, which may take several batches. */
+    private final AtomicLong hurriedBytes = new AtomicLong();
+
     private final Gate submitting = new Gate();
     private final CommitSink sink;
     private final DiskSpace space;
@@ -142,13 +149,13 @@ public final class Committer implements AutoCloseable {
 
     /** Ends the wait of the deferred operations that are queued by now. The caller calls {@link #wake}. */
     public void hurry() {
-        if (deferredBytes.get() > 0) {
-            isHurried.set(true);
-        }
+        hurriedBytes.accumulateAndGet(deferredBytes.get(), Math::max);
     }
 
     private boolean mayDefer() {
-        return deferredBytes.get() == queuedBytes.get() && !isHurried.get() && !stopping;
+        long taken = takenDeferredBytes.get();
+        long waiting = deferredBytes.get() - taken;
+        return waiting == queuedBytes.get() && waiting <= MAX_DEFERRED_BYTES && hurriedBytes.get() <= taken && !stopping;
     }
 
     private Submitted offer(WriteOp op, long limitBytes) {
@@ -262,7 +269,6 @@ public final class Committer implements AutoCloseable {
             parked = false;
             isDeferring = false;
         }
-        isHurried.set(false);
     }
 
     /** Checks before each batch, because RocksDB must be reopened if it finds no space to begin its next log. */
@@ -419,7 +425,7 @@ public final class Committer implements AutoCloseable {
     private WriteOp take(WriteOp op) {
         takenBytes += op.queuedBytes();
         if (op.durability() == Durability.DEFERRED) {
-            deferredBytes.addAndGet(-op.queuedBytes());
+            takenDeferredBytes.addAndGet(op.queuedBytes());
         }
         return op;
     }

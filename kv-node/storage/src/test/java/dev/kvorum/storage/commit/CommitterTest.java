@@ -101,6 +101,53 @@ class CommitterTest {
     }
 
     @Test
+    void aHurryHoldsForOperationsThatEndUpInALaterBatch() {
+        assertSomeTurnIsNotDeferred(3, () -> {
+            committer.queue(put(1, Durability.DEFERRED, loop));
+            committer.queue(new WriteOp(new Change.FreeSlots(0, 1), Durability.FSYNC, 2, loop));
+            committer.queue(put(3, Durability.DEFERRED, loop));
+            committer.hurry();
+        });
+    }
+
+    @Test
+    void aHurryDoesNotHoldForLaterOperations() {
+        sink.permits.release(ALWAYS);
+        submit(1, Durability.DEFERRED);
+        committer.hurry();
+        committer.wake();
+        loop.await(1);
+
+        long beginNanos = System.nanoTime();
+        submit(2, Durability.DEFERRED);
+        loop.await(1);
+        assertThat(System.nanoTime() - beginNanos).isGreaterThanOrEqualTo(Durability.DEFERRED_MS * 1_000_000L);
+    }
+
+    @Test
+    void aMegabyteIsNotDeferred() {
+        var large = new Change.Put(Family.DATA, new byte[4], new byte[1 << 20]);
+        assertSomeTurnIsNotDeferred(1, () -> committer.queueAnyway(new WriteOp(large, Durability.DEFERRED, 1, loop)));
+    }
+
+    /** Queues the operations while the disk is busy, so that the committer sees them together. */
+    private void assertSomeTurnIsNotDeferred(int operations, Runnable queue) {
+        long leastNanos = Long.MAX_VALUE;
+        for (int turn = 0; turn < 100; turn++) {
+            sink.permits.drainPermits();
+            sink.writing.drainPermits();
+            submit(0, Durability.FSYNC);
+            sink.writing.acquireUninterruptibly();
+            queue.run();
+            long beginNanos = System.nanoTime();
+            sink.permits.release(ALWAYS);
+            loop.await(1 + operations);
+            leastNanos = Math.min(leastNanos, System.nanoTime() - beginNanos);
+        }
+        assertThat(leastNanos).isLessThan(Durability.DEFERRED_MS * 1_000_000L);
+    }
+
+    @Test
     void batchesContinueTheNumbersOfTheLog() {
         sink.permits.release(2);
         submit(1, Durability.FSYNC);
