@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
@@ -14,6 +15,7 @@ import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Rules 30 to 32. The keys a and b lie in different shards. */
@@ -154,6 +156,19 @@ class PublicationsTest {
             atOnce(nodes.submit(times % 3, "MSET c" + times + " 1 {b}" + times + " 1"));
             atOnce(nodes.submit(times % 3, times % 2 == 0 ? "MGET a b" : "MSETNX a 1 {b}" + times + " 1"));
         }
+    }
+
+    @Test
+    void aBackupDoesNotWaitForACommitThatWasDeferredBeforeItClosedTheShard() {
+        atOnce(nodes.submit(0, "MSET b 1 a 2"));
+        assertAllDefer();
+
+        int shard = ThreeLanes.ring(SHARDED, 1, 0).ring().shardOf(A.slot());
+        Leading.Closing[] closing = new Leading.Closing[1];
+        nodes.beforeLoad = () -> closing[0] = Objects.requireNonNull(nodes.leaders(0).publisher(shard)).close(1_000);
+        atOnce(nodes.submit(0, "STRLEN {a}other"));
+
+        assertThat(closing[0].isDrained()).isTrue();
     }
 
     @Test

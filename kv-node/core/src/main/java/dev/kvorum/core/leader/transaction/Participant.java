@@ -108,6 +108,7 @@ final class Participant {
 
     /** Keeps transactions across slots from changing the shard, for a backup (rules T14 and T15). */
     Leading.Closing close(int maxMs) {
+        journal.hurry(changedRound);
         closings.add(new Closing(here.nowMs() + maxMs));
         return closings.getLast();
     }
