@@ -171,6 +171,15 @@ class PublicationsTest {
         assertThat(closing[0].isDrained()).isTrue();
     }
 
+    /** The shards share the lane's room, and a write that waits for it can hurry only its own. */
+    @Test
+    void theShardsOfALaneTogetherDeferOnlyALittle() {
+        nodes.submit(0, A, ThreeLanes.put(200_000));
+        atOnce(nodes.submit(0, ThreeLanes.key("b"), ThreeLanes.put(200_000)));
+
+        assertThat(nodes.leaders(0).journalBytes()).isZero();
+    }
+
     @Test
     void noWriteWaitsForRoomThatDeferredPublicationsTake() {
         for (int times = 0; times < 200; times++) {

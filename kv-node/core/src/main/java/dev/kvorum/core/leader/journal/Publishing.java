@@ -48,7 +48,7 @@ final class Publishing {
     /** So much does not wait for the tick. */
     private static final int BATCH_BYTES = 16 << 10;
 
-    /** More would delay the write that takes it along for as long as a sync of its own does. */
+    /** In a lane. More would delay the write that takes it along for as long as a sync of its own does. */
     private static final int MAX_DEFERRED_BYTES = 256 << 10;
 
     /** A large round is published in portions, or it would fill the links and the committer's queue. */
@@ -197,7 +197,8 @@ final class Publishing {
     }
 
     private Durability durabilityOf(Key key) {
-        return isAwaited() || isRoomAwaited() || Orphans.isAnchor(key) || runningBytes > MAX_DEFERRED_BYTES
+        boolean isMuch = leadership.lane.publishingBytes > MAX_DEFERRED_BYTES;
+        return isAwaited() || isRoomAwaited() || Orphans.isAnchor(key) || isMuch
                 ? leadership.urgent()
                 : leadership.deferred();
     }
