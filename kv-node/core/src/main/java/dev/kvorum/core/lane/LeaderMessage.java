@@ -58,7 +58,11 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
 
         @Override
         public long valueBytes() {
-            return rest.valueBytes();
+            long bytes = rest.valueBytes();
+            for (Committed named : objects) {
+                bytes += named.key().bytes().length + 2L * Long.BYTES;
+            }
+            return bytes;
         }
     }
 

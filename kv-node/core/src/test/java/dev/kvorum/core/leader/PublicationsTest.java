@@ -181,6 +181,16 @@ class PublicationsTest {
     }
 
     @Test
+    void theKeysThatACommitNamesCountTowardsItsSize() {
+        atOnce(nodes.submit(0, "MSET b 1 {a}" + "k".repeat(900) + " " + "x".repeat(10_000)));
+
+        assertThat(nodes.sent)
+                .filteredOn(sent -> sent.message() instanceof LeaderMessage.ProposeByReference)
+                .hasSize(2)
+                .allMatch(sent -> sent.message().valueBytes() > 900);
+    }
+
+    @Test
     void noWriteWaitsForRoomThatDeferredPublicationsTake() {
         for (int times = 0; times < 200; times++) {
             atOnce(nodes.submit(0, ThreeLanes.key("{a}" + times), ThreeLanes.put(times % 7 * 100_000)));
