@@ -31,7 +31,7 @@ final class JournalLog {
     private record Indexed(long round, Supplier<KvObject> object) {}
 
     /** The newest object of each key up to {@link #indexedRound}, in the order of the rounds. */
-    private final LinkedHashMap<Key, Indexed> index = new LinkedHashMap<>(0);
+    private LinkedHashMap<Key, Indexed> index = new LinkedHashMap<>(0);
 
     private long indexedRound;
 
@@ -75,7 +75,8 @@ final class JournalLog {
         searchedRound = 0;
         lastMarkedRound = 0;
         published = 0;
-        index.clear();
+        // A cleared map would keep the table of its largest burst, and would wipe all of it for each whole round.
+        index = new LinkedHashMap<>(0);
         indexedRound = 0;
     }
 
