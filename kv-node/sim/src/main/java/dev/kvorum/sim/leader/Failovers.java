@@ -51,6 +51,8 @@ final class Failovers {
             case LeaderMessage.Propose propose when !propose.journal().senders().isEmpty() -> node;
             case LeaderMessage.ProposePart propose
             when !propose.part().decode().senders().isEmpty() -> node;
+            case LeaderMessage.ProposeByReference propose
+            when !propose.rest().part().decode().senders().isEmpty() -> node;
             default -> null;
         };
         if (leader != null && isArmed && dice.chance(200)) {
