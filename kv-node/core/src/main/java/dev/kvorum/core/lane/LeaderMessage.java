@@ -47,8 +47,8 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
     }
 
     /**
-     * A {@link ProposePart} whose round lacks objects that the replica has in the intents which the round deletes. Needs
-     * feature level 21.
+     * A {@link ProposePart} whose round lacks objects that the replica has in the intents which the round deletes.
+     * Needs feature level 21.
      */
     record ProposeByReference(ProposePart rest, List<Committed> objects) implements LeaderMessage {
         @Override

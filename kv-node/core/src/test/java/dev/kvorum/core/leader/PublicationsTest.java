@@ -98,7 +98,9 @@ class PublicationsTest {
 
     @Test
     void aReplicaThatHasMissedTheIntentGetsTheWholeJournal() {
-        nodes.lost = sent -> sent.to() == 2 && sent.message().valueBytes() > 10_000 && nodes.count(LeaderMessage.Lagging.class) == 0;
+        nodes.lost = sent -> sent.to() == 2
+                && sent.message().valueBytes() > 10_000
+                && nodes.count(LeaderMessage.Lagging.class) == 0;
         atOnce(nodes.submit(0, "MSET b 1 a " + "x".repeat(10_000)));
         nodes.run(50);
 

@@ -168,7 +168,8 @@ final class Samples {
         var ticket = new LeaderMessage.Ticket(id, term, random.nextInt(9_999), release);
         return switch (random.nextInt(16)) {
             case 13 ->
-                new LeaderMessage.ProposePart(id, shard, PartialRound.of(journal, random.nextLong(journal.round())), synced());
+                new LeaderMessage.ProposePart(
+                        id, shard, PartialRound.of(journal, random.nextLong(journal.round())), synced());
             case 14 ->
                 switch (random.nextInt(3)) {
                     case 0 -> new LeaderMessage.Lagging(id, shard, term);
@@ -205,7 +206,8 @@ final class Samples {
         var write = new WriteReplica(id, epoch, key(), object(), one(Durability.values()), random.nextInt(10_000));
         var read = new ReplicationMessage.ReadReplica(id, epoch, key(), one(Detail.values()), random.nextInt(10_000));
         var shard = new ReplicationMessage.RangeHash(new SlotRange(random.nextInt(64), 64), random.nextLong());
-        var hashed = new ReplicationMessage.HashedWrite(write, random.nextLong(), random.nextLong(), random.nextInt(999));
+        var hashed =
+                new ReplicationMessage.HashedWrite(write, random.nextLong(), random.nextLong(), random.nextInt(999));
         return switch (random.nextInt(4)) {
             case 0 -> hashed;
             case 2 -> ReplicationMessage.WriteByReference.of(hashed);

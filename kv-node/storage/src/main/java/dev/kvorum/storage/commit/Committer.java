@@ -155,7 +155,10 @@ public final class Committer implements AutoCloseable {
     private boolean mayDefer() {
         long taken = takenDeferredBytes.get();
         long waiting = deferredBytes.get() - taken;
-        return waiting == queuedBytes.get() && waiting <= MAX_DEFERRED_BYTES && hurriedBytes.get() <= taken && !stopping;
+        return waiting == queuedBytes.get()
+                && waiting <= MAX_DEFERRED_BYTES
+                && hurriedBytes.get() <= taken
+                && !stopping;
     }
 
     private Submitted offer(WriteOp op, long limitBytes) {

@@ -373,7 +373,8 @@ final class Participant {
     }
 
     private void apply(Intent intent, long revision) {
-        intent.changes().forEach((key, object) -> changedRound = journal.commit(at(revision, new StoredObject(key, object))));
+        intent.changes()
+                .forEach((key, object) -> changedRound = journal.commit(at(revision, new StoredObject(key, object))));
         StoredObject commit = intent.commitRecord();
         if (commit != null) {
             journal.commitStaged(
