@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.LeaderMessage;
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
@@ -14,6 +15,7 @@ import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /** Rules 30 to 32. The keys a and b lie in different shards. */
@@ -96,7 +98,9 @@ class PublicationsTest {
 
     @Test
     void aReplicaThatHasMissedTheIntentGetsTheWholeJournal() {
-        nodes.lost = sent -> sent.to() == 2 && sent.message().valueBytes() > 10_000 && nodes.count(LeaderMessage.Lagging.class) == 0;
+        nodes.lost = sent -> sent.to() == 2
+                && sent.message().valueBytes() > 10_000
+                && nodes.count(LeaderMessage.Lagging.class) == 0;
         atOnce(nodes.submit(0, "MSET b 1 a " + "x".repeat(10_000)));
         nodes.run(50);
 
@@ -154,6 +158,38 @@ class PublicationsTest {
             atOnce(nodes.submit(times % 3, "MSET c" + times + " 1 {b}" + times + " 1"));
             atOnce(nodes.submit(times % 3, times % 2 == 0 ? "MGET a b" : "MSETNX a 1 {b}" + times + " 1"));
         }
+    }
+
+    @Test
+    void aBackupDoesNotWaitForACommitThatWasDeferredBeforeItClosedTheShard() {
+        atOnce(nodes.submit(0, "MSET b 1 a 2"));
+        assertAllDefer();
+
+        int shard = ThreeLanes.ring(SHARDED, 1, 0).ring().shardOf(A.slot());
+        Leading.Closing[] closing = new Leading.Closing[1];
+        nodes.beforeLoad = () -> closing[0] = Objects.requireNonNull(nodes.leaders(0).publisher(shard)).close(1_000);
+        atOnce(nodes.submit(0, "STRLEN {a}other"));
+
+        assertThat(closing[0].isDrained()).isTrue();
+    }
+
+    /** The shards share the lane's room, and a write that waits for it can hurry only its own. */
+    @Test
+    void theShardsOfALaneTogetherDeferOnlyALittle() {
+        nodes.submit(0, A, ThreeLanes.put(200_000));
+        atOnce(nodes.submit(0, ThreeLanes.key("b"), ThreeLanes.put(200_000)));
+
+        assertThat(nodes.leaders(0).journalBytes()).isZero();
+    }
+
+    @Test
+    void theKeysThatACommitNamesCountTowardsItsSize() {
+        atOnce(nodes.submit(0, "MSET b 1 {a}" + "k".repeat(900) + " " + "x".repeat(10_000)));
+
+        assertThat(nodes.sent)
+                .filteredOn(sent -> sent.message() instanceof LeaderMessage.ProposeByReference)
+                .hasSize(2)
+                .allMatch(sent -> sent.message().valueBytes() > 900);
     }
 
     @Test

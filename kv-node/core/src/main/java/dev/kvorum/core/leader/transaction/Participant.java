@@ -108,6 +108,7 @@ final class Participant {
 
     /** Keeps transactions across slots from changing the shard, for a backup (rules T14 and T15). */
     Leading.Closing close(int maxMs) {
+        journal.hurry(changedRound);
         closings.add(new Closing(here.nowMs() + maxMs));
         return closings.getLast();
     }
@@ -372,7 +373,8 @@ final class Participant {
     }
 
     private void apply(Intent intent, long revision) {
-        intent.changes().forEach((key, object) -> changedRound = journal.commit(at(revision, new StoredObject(key, object))));
+        intent.changes()
+                .forEach((key, object) -> changedRound = journal.commit(at(revision, new StoredObject(key, object))));
         StoredObject commit = intent.commitRecord();
         if (commit != null) {
             journal.commitStaged(
