@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Delays the TCP and UDP packets to and from some ports on loopback, as the distance between zones does. Not every
@@ -17,17 +18,19 @@ import java.util.stream.IntStream;
  */
 public final class SlowLinks implements AutoCloseable {
 
-    private static final String RULE = "POSTROUTING -t mangle -w -o lo -p %s -%2$s %3$s -m multiport --%2$sports %4$s"
-            + " -j NFQUEUE --queue-num %5$s --queue-bypass";
+    private static final String RULE = "POSTROUTING -t mangle -w -o lo %s -j NFQUEUE --queue-num %s --queue-bypass";
+    private static final String PORTS = "-p %s -%2$s %3$s -m multiport --%2$sports %4$s";
 
     private final List<Cleanup> rules = new ArrayList<>();
     private final Process queue;
+    private Duration roundTrip = Duration.ZERO;
 
     /**
      * Begins without a delay.
      *
      * @param network the nodes' addresses, such as {@code 127.1.0.0/16} or {@code 127.0.0.1}
-     * @param ports up to 15 ports on which the nodes listen for each other
+     * @param ports up to 15 ports on which the nodes listen for each other. Without any, all packets between two
+     *     addresses of the network are delayed, which suits nodes that have one port for clients and for each other.
      */
     public SlowLinks(String network, int... ports) throws IOException {
         if (!network.matches("127(\\.\\d+){3}(/([89]|\\d\\d))?")) {
@@ -41,15 +44,21 @@ public final class SlowLinks implements AutoCloseable {
         }
         try {
             String number = answer();
-            String list = IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(","));
-            for (String protocol : List.of("tcp", "udp")) {
-                add(RULE.formatted(protocol, "d", network, list, number));
-                add(RULE.formatted(protocol, "s", network, list, number));
-            }
+            matches(network, ports).forEach(match -> add(RULE.formatted(match, number)));
         } catch (IOException | RuntimeException | AssertionError failed) {
             close();
             throw failed;
         }
+    }
+
+    private static List<String> matches(String network, int... ports) {
+        if (ports.length == 0) {
+            return List.of("-s " + network + " -d " + network);
+        }
+        String list = IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(","));
+        return Stream.of("tcp", "udp")
+                .flatMap(protocol -> Stream.of("d", "s").map(end -> PORTS.formatted(protocol, end, network, list)))
+                .toList();
     }
 
     public static boolean isAvailable() {
@@ -58,10 +67,21 @@ public final class SlowLinks implements AutoCloseable {
 
     /** Each direction gets half of the time. It also applies to the packets that are waiting. */
     public synchronized void delay(Duration roundTrip) {
+        this.roundTrip = roundTrip;
+        exchange();
+    }
+
+    /** The bytes of all packets so far, in both directions and with their IP headers. */
+    public synchronized long bytes() {
+        return exchange();
+    }
+
+    /** Tells the queue its delay, which it answers with its count of bytes. */
+    private long exchange() {
         try {
             queue.outputWriter().write(TimeUnit.MICROSECONDS.convert(roundTrip) / 2 + "\n");
             queue.outputWriter().flush();
-            answer();
+            return Long.parseLong(answer());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }

@@ -1,5 +1,6 @@
 // The program of SlowLinks. It binds a free netfilter queue, prints its number, and delays its packets in their order.
-// Each line of input is a new delay in microseconds, and is echoed once it applies. The program ends with its input.
+// Each line of input is a new delay in microseconds. Once it applies, the program prints the bytes of all packets so
+// far. It ends with its input.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
 #include <err.h>
@@ -25,7 +26,7 @@ static int kernel, queue;
 
 // The kernel numbers a queue's packets from 1. Those after `released`, up to `arrived`, are waiting.
 static uint32_t released, arrived;
-static long arrival_us[MAX_PACKETS];
+static long arrival_us[MAX_PACKETS], bytes;
 
 static long now_us(void) {
     struct timespec now;
@@ -48,11 +49,12 @@ static void add(struct message *message, int type, const void *value, size_t siz
 
 static int bind_queue(void) {
     struct nfqnl_msg_config_cmd command = {.command = NFQNL_CFG_CMD_BIND};
-    struct nfqnl_msg_config_params no_payload = {.copy_mode = NFQNL_COPY_META};
+    // The kernel tells the length of a packet only if it copies a part of it.
+    struct nfqnl_msg_config_params first_byte = {htonl(1), NFQNL_COPY_PACKET};
     uint32_t length = htonl(MAX_PACKETS), unsegmented = htonl(NFQA_CFG_F_GSO);
     struct message message = request(NFQNL_MSG_CONFIG, NLM_F_ACK);
     add(&message, NFQA_CFG_CMD, &command, sizeof command);
-    add(&message, NFQA_CFG_PARAMS, &no_payload, sizeof no_payload);
+    add(&message, NFQA_CFG_PARAMS, &first_byte, sizeof first_byte);
     add(&message, NFQA_CFG_QUEUE_MAXLEN, &length, sizeof length);
     add(&message, NFQA_CFG_MASK, &unsegmented, sizeof unsegmented);
     add(&message, NFQA_CFG_FLAGS, &unsegmented, sizeof unsegmented);
@@ -62,12 +64,26 @@ static int bind_queue(void) {
         && reply.result.error == 0;
 }
 
+static uint32_t packet_length(const struct message *message) {
+    const char *end = (const char *) message + message->header.nlmsg_len;
+    struct { struct nlattr header; uint32_t value; } attribute;
+    const char *at = message->attributes;
+    for (; at + sizeof attribute <= end; at += NLA_ALIGN(attribute.header.nla_len)) {
+        memcpy(&attribute, at, sizeof attribute);
+        if (attribute.header.nla_type == NFQA_CAP_LEN) {
+            return ntohl(attribute.value);
+        }
+    }
+    return 0;
+}
+
 static void note_arrivals(void) {
     struct message message;
     while (recv(kernel, &message, sizeof message, MSG_DONTWAIT) > 0) {
         if (message.header.nlmsg_type == (NFNL_SUBSYS_QUEUE << 8 | NFQNL_MSG_PACKET)) {
             struct nfqnl_msg_packet_hdr first_attribute;
             memcpy(&first_attribute, message.attributes + NLA_HDRLEN, sizeof first_attribute);
+            bytes += packet_length(&message);
             while (arrived != ntohl(first_attribute.packet_id)) {
                 arrival_us[++arrived % MAX_PACKETS] = now_us();
             }
@@ -114,7 +130,7 @@ int main(void) {
                 release_due(0);
                 return 0;
             }
-            dprintf(1, "%ld\n", delay_us);
+            dprintf(1, "%ld\n", bytes);
         }
         release_due(delay_us);
     }

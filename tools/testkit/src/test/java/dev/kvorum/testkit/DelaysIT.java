@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Measures {@link SlowLinks} and {@link SlowSyncs}. */
+/** Measures {@link SlowLinks}, {@link SlowSyncs} and {@link TimedSyncs}. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class DelaysIT {
 
@@ -84,6 +84,58 @@ class DelaysIT {
                 assertThat(hung.get()).isEqualTo(Syncer.FSYNC);
                 assertTakes(DELAY, () -> sync(process, Syncer.FSYNC));
             }
+        }
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "user.name", matches = "root")
+    void withoutPortsOnlyPacketsWithinTheNetworkAreDelayedAndCounted() throws Exception {
+        assumeTrue(SlowLinks.isAvailable(), "this needs root, iptables and gcc");
+        InetAddress host = InetAddress.ofLiteral("127.254.253.1");
+        try (var listener = new ServerSocket(0, 1, host);
+                var peer = new Socket(host, listener.getLocalPort(), InetAddress.ofLiteral("127.254.253.2"), 0);
+                var fromPeer = listener.accept();
+                var client = new Socket(host, listener.getLocalPort(), InetAddress.ofLiteral(HOST), 0);
+                var fromClient = listener.accept();
+                var udp = new DatagramSocket(0, host);
+                var links = new SlowLinks("127.254.253.0/24")) {
+            links.delay(DELAY);
+            assertTakes(Duration.ZERO, () -> pass(client, fromClient) + pass(fromClient, client));
+            assertThat(links.bytes()).isZero();
+
+            passToItself(udp);
+            assertThat(links.bytes()).as("one byte, with headers of IP and UDP").isEqualTo(1 + 20 + 8);
+            peer.getOutputStream().write(new byte[20_000]);
+            fromPeer.getInputStream().readNBytes(20_000);
+            assertThat(links.bytes()).isBetween(20_000L, 21_000L);
+            assertTakes(DELAY, () -> pass(peer, fromPeer) + pass(fromPeer, peer));
+        }
+    }
+
+    @Test
+    void timedSyncsTakeTheirTimeAndAreCounted(@TempDir Path directory) throws Exception {
+        assumeTrue(SlowSyncs.isAvailable(), "this needs gcc");
+        try (var syncs = new TimedSyncs(DELAY)) {
+            Process process =
+                    syncs.wrap(Shell.java(Syncer.class).in(directory).builder()).start();
+            try (var _ = process.getOutputStream()) {
+                assertThat(sync(process, Syncer.FSYNC)).isEqualTo(Syncer.FSYNC);
+                assertThat(sync(process, Syncer.FDATASYNC)).isEqualTo(Syncer.FDATASYNC);
+                assertThat(syncs.count()).isEqualTo(2);
+                assertTakes(DELAY, () -> sync(process, Syncer.FSYNC));
+                assertTakes(DELAY, () -> sync(process, Syncer.FDATASYNC));
+            }
+        }
+    }
+
+    @Test
+    void aProcessWithTimedSyncsIsKilledWhenItsInputCloses() throws Exception {
+        assumeTrue(SlowSyncs.isAvailable(), "this needs gcc");
+        try (var syncs = new TimedSyncs(DELAY)) {
+            Process process = syncs.wrap(new ProcessBuilder("sleep", "100")).start();
+            process.getOutputStream().close();
+
+            assertThat(process.waitFor()).as("the exit code of SIGKILL").isEqualTo(128 + 9);
         }
     }
 
