@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Replaces each {@code fsync} and {@code fdatasync} of some processes by a fixed wait, and counts them. Nothing is
@@ -45,8 +46,8 @@ public final class TimedSyncs implements AutoCloseable {
      * standard input is closed, so it does not outlive this JVM.
      */
     public ProcessBuilder wrap(ProcessBuilder command) {
-        command.command().addAll(0, prefix);
-        return command;
+        return command.command(
+                Stream.concat(prefix.stream(), command.command().stream()).toArray(String[]::new));
     }
 
     /** The syncs that all wrapped processes have finished so far. */

@@ -14,6 +14,7 @@ import java.net.SocketTimeoutException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
@@ -132,7 +133,7 @@ class DelaysIT {
     void aProcessWithTimedSyncsIsKilledWhenItsInputCloses() throws Exception {
         assumeTrue(SlowSyncs.isAvailable(), "this needs gcc");
         try (var syncs = new TimedSyncs(DELAY)) {
-            Process process = syncs.wrap(new ProcessBuilder("sleep", "100")).start();
+            Process process = syncs.wrap(new ProcessBuilder(List.of("sleep", "100"))).start();
             process.getOutputStream().close();
 
             assertThat(process.waitFor()).as("the exit code of SIGKILL").isEqualTo(128 + 9);
