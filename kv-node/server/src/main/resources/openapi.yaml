@@ -198,6 +198,7 @@ paths:
         - {name: cores, in: query, schema: {type: string}}
         - {name: zones, in: query, schema: {type: string}}
         - {name: factor, in: query, schema: {type: string}}
+        - {name: nodes, in: query, description: For `traffic`; by default the estimate., schema: {type: string}}
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Capacity'}}}}
         default: {$ref: '#/components/responses/Error'}
@@ -457,3 +458,14 @@ components:
         cores: {type: number}
         basis: {type: string, enum: [defaults, measured]}
         figures: {type: object, additionalProperties: {type: number}}
+        traffic:
+          type: array
+          description: IOPS of each volume and traffic of the cluster, if one kind of bucket gets the whole load.
+          items:
+            type: object
+            properties:
+              bucket: {type: string, enum: [quorum, leader, oneSlot, crossSlot, crossSlotTransactions]}
+              writeIops: {type: integer, format: int64}
+              uncachedReadIops: {type: integer, format: int64}
+              zoneBytesPerSecond: {type: integer, format: int64}
+              zoneGbPerMonth: {type: integer, format: int64}

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
         name = "capacity",
         sortOptions = false,
         description = {
-            "Estimate how many nodes a data size and load need.",
+            "Estimate the nodes, IOPS and traffic between zones that a data size and load need.",
             "Figures that you leave out are measured. Write them as 2500, 1e9, 1.5M or 200Gi."
         })
 public final class CapacityCommand extends ClusterCommand implements Runnable {
@@ -50,6 +50,12 @@ public final class CapacityCommand extends ClusterCommand implements Runnable {
     @Option(names = "--factor", paramLabel = "N", description = "Replicas of each key.")
     String factor = "";
 
+    @Option(
+            names = "--nodes",
+            paramLabel = "N",
+            description = "Nodes for which to estimate IOPS and traffic (default: as many as are needed).")
+    String nodes = "";
+
     @Override
     public void run() {
         String query = Stream.of(
@@ -61,7 +67,8 @@ public final class CapacityCommand extends ClusterCommand implements Runnable {
                         figure("volume", volume),
                         figure("cores", cores),
                         figure("zones", zones),
-                        figure("factor", factor))
+                        figure("factor", factor),
+                        figure("nodes", nodes))
                 .filter(figure -> !figure.endsWith("="))
                 .collect(Collectors.joining("&"));
         terminal()
@@ -80,7 +87,7 @@ public final class CapacityCommand extends ClusterCommand implements Runnable {
         return name + "=" + Request.escape(value);
     }
 
-    private static String text(JsonNode estimate) {
+    static String text(JsonNode estimate) {
         String limit = Json.text(estimate, "limitedBy");
         String why = limit.equals("minimum") ? "the smallest cluster is enough" : "limited by " + limit;
         String data = Text.bytes(estimate.path("dataBytes").asLong());
@@ -88,7 +95,33 @@ public final class CapacityCommand extends ClusterCommand implements Runnable {
                 List.of("FIGURE", "VALUE"),
                 estimate.path("figures").propertyStream().toList(),
                 figure -> List.of(figure.getKey(), figure.getValue().asText()));
-        return "%s nodes and %s shards; %s%nTogether they need %s and %s cores.%n%n%s"
-                .formatted(estimate.path("nodes"), estimate.path("shards"), why, data, estimate.path("cores"), figures);
+        return "%s nodes and %s shards; %s%nTogether they need %s and %s cores.%n%n%s%s"
+                .formatted(
+                        estimate.path("nodes"),
+                        estimate.path("shards"),
+                        why,
+                        data,
+                        estimate.path("cores"),
+                        figures,
+                        traffic(estimate));
+    }
+
+    /** Empty for a node up to 0.3.0, which does not estimate it. */
+    private static String traffic(JsonNode estimate) {
+        if (!estimate.has("traffic")) {
+            return "";
+        }
+        String table = Text.table(
+                List.of("BUCKET", "WRITE IOPS", "UNCACHED READ IOPS", "BETWEEN ZONES", "GB A MONTH"),
+                estimate.path("traffic").valueStream().toList(),
+                kind -> List.of(
+                        Json.text(kind, "bucket"),
+                        kind.path("writeIops").asText(),
+                        kind.path("uncachedReadIops").asText(),
+                        Text.bytes(kind.path("zoneBytesPerSecond").asLong()) + "/s",
+                        kind.path("zoneGbPerMonth").asText()));
+        long nodes = estimate.at("/figures/nodes").asLong(estimate.path("nodes").asLong());
+        return "%nIOPS of each volume and traffic of all %d nodes, by the kind of bucket that gets the load:%n%s"
+                .formatted(nodes, table);
     }
 }

@@ -4,6 +4,7 @@ import static dev.kvorum.server.http.Figure.CORES;
 import static dev.kvorum.server.http.Figure.FACTOR;
 import static dev.kvorum.server.http.Figure.KEYS;
 import static dev.kvorum.server.http.Figure.KEY_BYTES;
+import static dev.kvorum.server.http.Figure.NODES;
 import static dev.kvorum.server.http.Figure.OPS;
 import static dev.kvorum.server.http.Figure.VALUE_BYTES;
 import static dev.kvorum.server.http.Figure.VOLUME;
@@ -15,6 +16,7 @@ import dev.kvorum.core.access.User;
 import dev.kvorum.core.ring.Capacity;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
+import dev.kvorum.core.ring.Traffic;
 import dev.kvorum.server.door.HomeKeys.Answer;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
@@ -27,10 +29,10 @@ import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Answers one {@code GET /v1/capacity}. Figures that it does not give are measured on this node. */
 final class CapacityRequest {
@@ -50,13 +52,11 @@ final class CapacityRequest {
                 figures.put(figure, figure.parse(text));
             }
         }
-        query.end("use keys, key_bytes, value_bytes, ops, write_percent, volume, cores, zones or factor");
+        query.end("use keys, key_bytes, value_bytes, ops, write_percent, volume, cores, zones, factor or nodes");
     }
 
     void answer(Principal principal, NodeView node, Capacity.Load loadOfNode, long millicores) {
-        List<String> missing = EnumSet.complementOf(EnumSet.copyOf(figures.keySet())).stream()
-                .map(Figure::word)
-                .toList();
+        List<String> missing = missing();
         User user = principal.user();
         if (!missing.isEmpty() && user != null && !user.rights().admin().includes(AdminRole.VIEW)) {
             throw principal.forbidden(
@@ -66,12 +66,19 @@ final class CapacityRequest {
         figures.putIfAbsent(WRITE_PERCENT, loadOfNode.writePercent());
         figures.putIfAbsent(CORES, millicores);
         figures.computeIfAbsent(VOLUME, _ -> volumeBytes(node));
-        if (figures.size() == Figure.values().length) {
+        if (missing().isEmpty()) {
             send(missing.isEmpty() ? "defaults" : "measured");
         } else {
             Guard guard = new Guard(request);
             node.homeKeys().measure().onSuccess(guard.handler(this::onMeasured)).onFailure(guard::fail);
         }
+    }
+
+    private List<String> missing() {
+        return Stream.of(Figure.values())
+                .filter(figure -> figure != NODES && !figures.containsKey(figure))
+                .map(Figure::word)
+                .toList();
     }
 
     private static long volumeBytes(NodeView node) {
@@ -112,18 +119,38 @@ final class CapacityRequest {
         json.field("shards", capacity.shards()).field("basis", basis);
         json.name("figures").beginObject();
         figures.forEach((figure, amount) -> json.name(figure.word()).raw(figure.text(amount)));
-        Answers.json(request, json.endObject().endObject().toBytes());
+        json.endObject();
+        writeTraffic(json, figures.getOrDefault(NODES, capacity.nodes()));
+        Answers.json(request, json.endObject().toBytes());
+    }
+
+    private void writeTraffic(JsonText json, long nodes) {
+        var cluster = new Traffic.Cluster(nodes, get(ZONES), get(FACTOR));
+        json.name("traffic").beginArray();
+        for (Traffic.Kind kind : Traffic.Kind.values()) {
+            Traffic traffic = Traffic.of(kind, stock(), load(), cluster);
+            json.beginObject().field("bucket", kind.word());
+            json.field("writeIops", traffic.writeIops()).field("uncachedReadIops", traffic.uncachedReadIops());
+            json.field("zoneBytesPerSecond", traffic.zoneBytes()).field("zoneGbPerMonth", traffic.zoneGbPerMonth());
+            json.endObject();
+        }
+        json.endArray();
     }
 
     private Capacity estimate() {
         try {
-            return Capacity.of(
-                    new Capacity.Stock(get(KEYS), get(KEY_BYTES), get(VALUE_BYTES)),
-                    new Capacity.Load(get(OPS), get(WRITE_PERCENT)),
-                    new Capacity.Nodes(get(VOLUME), get(CORES), get(ZONES), get(FACTOR)));
+            return Capacity.of(stock(), load(), new Capacity.Nodes(get(VOLUME), get(CORES), get(ZONES), get(FACTOR)));
         } catch (ArithmeticException _) {
             throw Refused.badRequest("these data would take more than 8 EiB; lower keys or value_bytes");
         }
+    }
+
+    private Capacity.Stock stock() {
+        return new Capacity.Stock(get(KEYS), get(KEY_BYTES), get(VALUE_BYTES));
+    }
+
+    private Capacity.Load load() {
+        return new Capacity.Load(get(OPS), get(WRITE_PERCENT));
     }
 
     private long get(Figure figure) {

@@ -17,7 +17,9 @@ enum Figure {
     VOLUME("1Mi", "1Pi"),
     CORES("10m", "1024"),
     ZONES("1", "18"),
-    FACTOR("1", "7");
+    FACTOR("1", "7"),
+    /** The only one that is never measured: without it, traffic is spread over the estimated nodes. */
+    NODES("1", "100k");
 
     private static final Pattern AMOUNT =
             Pattern.compile("(?i)(\\d{1,19}(?:\\.\\d{1,9})?(?:e\\+?\\d{1,2})?) ?([kmgtp]i?|)b?");

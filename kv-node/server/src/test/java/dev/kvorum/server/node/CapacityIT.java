@@ -33,6 +33,13 @@ class CapacityIT extends OnRealNodes {
         assertThat(capacity(given + "&zones=3").encode())
                 .startsWith("{\"nodes\":6,\"limitedBy\":\"disk\",\"bytesPerKey\":269,\"dataBytes\":807000000000,"
                         + "\"cores\":5.3,\"shards\":256,\"basis\":\"defaults\",");
+        JsonObject ofSix = quorumTraffic(given + "&zones=3");
+        JsonObject ofTwelve = quorumTraffic(given + "&zones=3&nodes=12");
+        assertThat(ofSix.getLong("uncachedReadIops")).isEqualTo(36_667);
+        assertThat(ofTwelve.getLong("uncachedReadIops")).isEqualTo(18_333);
+        assertThat(ofTwelve.getLong("writeIops")).isLessThan(ofSix.getLong("writeIops"));
+        assertThat(ofSix.getLong("zoneBytesPerSecond")).isGreaterThan(20_000 * 2 * 220);
+        assertThat(quorumTraffic(given + "&zones=1").getLong("zoneGbPerMonth")).isZero();
 
         for (int first = 0; first < KEYS; first += BATCH) {
             write(admin, first == 0 ? "one" : "default", first);
@@ -75,6 +82,12 @@ class CapacityIT extends OnRealNodes {
             System.out.printf("estimated %,d bytes; the volumes hold %,d%n", estimate, bytes);
             assertThat(estimate).isCloseTo(bytes, withinPercentage(25));
         }
+    }
+
+    private JsonObject quorumTraffic(String query) {
+        JsonObject first = capacity(query).getJsonArray("traffic").getJsonObject(0);
+        assertThat(first.getString("bucket")).isEqualTo("quorum");
+        return first;
     }
 
     private JsonObject capacity(String query) {
