@@ -11,7 +11,7 @@ import java.util.function.ToDoubleFunction;
  * Compares Kvorum with a second cluster, or with itself under other conditions. The load goes to one side at a time. A
  * shared machine changes its speed within minutes, so each ratio comes from two consecutive measurements.
  */
-record Comparison(Gauge own, Gauge other, int pairs, int warmUpSeconds) {
+record Comparison(Gauge own, Gauge other, int pairs, int warmUpSeconds, int otherWarmUpSeconds) {
 
     /** The name of the other build in the column "target". */
     static final String OTHER_BUILD = "other";
@@ -33,7 +33,7 @@ record Comparison(Gauge own, Gauge other, int pairs, int warmUpSeconds) {
     String run(String operation, Workload workload, Consumer<Row> report) {
         other.fill(workload);
         own.fill(workload);
-        other.measure(operation, workload, warmUpSeconds);
+        other.measure(operation, workload, otherWarmUpSeconds);
         own.measure(operation, workload, warmUpSeconds);
         List<Pair> measured = new ArrayList<>();
         for (int number = 0; number < pairs; number++) {
@@ -54,7 +54,12 @@ record Comparison(Gauge own, Gauge other, int pairs, int warmUpSeconds) {
                 + ", median (least to most): rate " + ratios(measured, Row::perSecond)
                 + ", p99 " + ratios(measured, row -> row.recorder().latencies().getValueAtPercentile(99))
                 + ", cpu " + ratios(measured, Row::cpuSecondsPer100k)
+                + (measured.getFirst().own.zones() == null ? "" : inZones(measured))
                 + (measured.getFirst().own.breakdown() == null ? "" : withoutCompilers(measured));
+    }
+
+    private static String inZones(List<Pair> measured) {
+        return ", p50 " + ratios(measured, row -> row.recorder().latencies().getValueAtPercentile(50));
     }
 
     private static String withoutCompilers(List<Pair> measured) {

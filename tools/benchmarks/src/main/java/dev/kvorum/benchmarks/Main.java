@@ -36,18 +36,27 @@ import picocli.CommandLine.Option;
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
-        subcommands = {Busy.class, ScaleOut.class, LookUpCost.class, LargeNode.class, Demo.class},
+        subcommands = {Latency.class, Busy.class, ScaleOut.class, LookUpCost.class, LargeNode.class, Demo.class},
         description = "Measures throughput, latency and cost. Without --server, it"
                 + " starts its own servers and removes them afterwards.")
 public final class Main implements Callable<Integer> {
 
     private static final int FAILED = 1;
-    private static final int PAIRS = 5;
+
+    /** What applies where an option is left out. */
+    private record Defaults(List<String> operations, int keys, int warmUpSeconds, int seconds, int pairs) {}
+
+    private static final Defaults ON_LOOPBACK = new Defaults(List.of("put", "get", "mixed"), 1_000_000, 15, 10, 5);
+
+    /** With these, a comparison takes about two minutes. */
+    private static final Defaults IN_ZONES = new Defaults(List.of("put", "get"), 20_000, 20, 3, 3);
+
+    /** In zones, Valkey and etcd get only this warm-up, which is for the bench's own client. */
+    private static final int OTHER_STORE_WARM_UP_SECONDS = 3;
 
     /** A key and its value may have 10,240 bytes together. */
     static final int MAX_VALUE_BYTES = 10_240 - Requests.KEY_BYTES;
 
-    private static final int DEFAULT_KEYS = 1_000_000;
     private static final int DEFAULT_ELEMENTS = 100_000;
     private static final int DEFAULT_COLD_KEYS = 2_000_000;
     private static final int MAX_DEFAULT_KEYS_BYTES = 1 << 30;
@@ -61,10 +70,9 @@ public final class Main implements Callable<Integer> {
     @Option(
             names = "--ops",
             split = ",",
-            defaultValue = "put,get,mixed",
             description = "put, get, mixed, hot (reads, half of them of one key); on one large collection"
-                    + " hset, hget, zadd, zrange, rpush; or script")
-    private List<String> operations = List.of();
+                    + " hset, hget, zadd, zrange, rpush; script or transfer (default: put,get,mixed)")
+    private @Nullable List<String> operations;
 
     @Option(names = "--outstanding", split = ",", defaultValue = "256", description = "requests in flight")
     private List<Integer> outstanding = List.of();
@@ -74,16 +82,12 @@ public final class Main implements Callable<Integer> {
 
     @Option(
             names = "--warm-up",
-            defaultValue = "15",
             description = "seconds of load before each row is recorded, so that the JIT compilers can finish"
-                    + " (default: ${DEFAULT-VALUE})")
-    private int warmUp = 15;
+                    + " (default: 15)")
+    private @Nullable Integer warmUp;
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "10",
-            description = "seconds recorded for each row (default: ${DEFAULT-VALUE})")
-    private int seconds = 10;
+    @Option(names = "--seconds", description = "seconds recorded for each row (default: 10)")
+    private @Nullable Integer seconds;
 
     @Option(
             names = "--keys",
@@ -173,10 +177,13 @@ public final class Main implements Callable<Integer> {
 
     private void checkOperations() {
         List<Operation.Target> targets =
-                operations.stream().map(word -> Operation.parse(word).target()).toList();
+                operations().stream().map(word -> Operation.parse(word).target()).toList();
         if (targets.stream().anyMatch(target -> target != Operation.Target.STRINGS)) {
             subject.checkCollectionsAndScripts();
             Subject.require(overload == null, "--overload takes no collections or scripts");
+        }
+        if (operations().contains(Operation.TRANSFER.word())) {
+            subject.checkTransfers();
         }
         Subject.require(
                 elements == null || (elements >= 1 && targets.stream().anyMatch(Operation.Target::isCollection)),
@@ -205,13 +212,13 @@ public final class Main implements Callable<Integer> {
 
     private int measureOverload(Workload workload, int factor) throws IOException {
         try (Servers servers = subject.start()) {
-            return new Overload(servers, workload, batch).run(factor, warmUp) ? 0 : FAILED;
+            return new Overload(servers, workload, batch).run(factor, warmUp()) ? 0 : FAILED;
         }
     }
 
     private int measureCopies(Workload workload) {
         Supplier<KvorumCluster> other = subject.hasOtherBuild() ? subject::startOtherBuild : null;
-        return copy.of(workload, warmUp).run(subject::startOwnBuild, other) ? 0 : FAILED;
+        return copy.of(workload, warmUp()).run(subject::startOwnBuild, other) ? 0 : FAILED;
     }
 
     private int measureAll(List<Workload> workloads) {
@@ -221,11 +228,11 @@ public final class Main implements Callable<Integer> {
             String name = failingLogins == null ? subject.name() : BesideFailingLogins.UNDISTURBED;
             Meter own = meter(name, vertx, servers, subject::client);
             Comparison comparison = comparison(own, vertx, servers, others);
-            System.out.println(Row.HEAD);
+            System.out.println(subject.hasZones() ? subject.describeZones() + "\n" + Row.HEAD + Row.ZONES_HEAD : Row.HEAD);
             for (Workload workload : workloads) {
                 String operation = subject.nameOf(workload.operation());
                 if (comparison == null) {
-                    report(own.measure(operation, workload, warmUp));
+                    report(own.measure(operation, workload, warmUp()));
                 } else {
                     System.out.println(comparison.run(operation, workload, this::report));
                 }
@@ -237,13 +244,16 @@ public final class Main implements Callable<Integer> {
     }
 
     private @Nullable Comparison comparison(Meter own, Vertx vertx, Servers servers, @Nullable Servers others) {
-        int times = Objects.requireNonNullElse(pairs, PAIRS);
+        int times = Objects.requireNonNullElse(pairs, defaults().pairs());
         if (failingLogins != null) {
-            return new Comparison(new BesideFailingLogins(own, servers, failingLogins), own, times, warmUp);
+            return new Comparison(new BesideFailingLogins(own, servers, failingLogins), own, times, warmUp(), warmUp());
         }
-        return others == null
-                ? null
-                : new Comparison(own, meter(subject.otherName(), vertx, others, subject::otherClient), times, warmUp);
+        if (others == null) {
+            return null;
+        }
+        Meter other = meter(subject.otherName(), vertx, others, subject::otherClient);
+        boolean isBrief = subject.hasZones() && subject.isAgainstOtherStore();
+        return new Comparison(own, other, times, warmUp(), isBrief ? OTHER_STORE_WARM_UP_SECONDS : warmUp());
     }
 
     private Meter meter(String name, Vertx vertx, Servers servers, BiFunction<Clients, Integer, Client> choice) {
@@ -259,6 +269,7 @@ public final class Main implements Callable<Integer> {
     private void report(Row row) {
         System.out.println(row.line());
         row.detail().ifPresent(System.out::println);
+        subject.estimate(row).map(Estimate::line).ifPresent(System.out::println);
         isClean &= row.check();
         append(row);
     }
@@ -266,26 +277,42 @@ public final class Main implements Callable<Integer> {
     List<Workload> workloads() {
         List<Workload> workloads = new ArrayList<>();
         for (int value : values) {
-            for (String word : operations) {
+            for (String word : operations()) {
                 Operation operation = Operation.parse(word);
                 int count = operation.target().isCollection()
                         ? Objects.requireNonNullElse(elements, DEFAULT_ELEMENTS)
                         : keysOf(value);
                 for (int width : outstanding) {
-                    workloads.add(new Workload(operation, width, value, count, rate, seconds));
+                    workloads.add(new Workload(operation, width, value, count, rate, seconds()));
                 }
             }
         }
         return workloads;
     }
 
+    private Defaults defaults() {
+        return subject.hasZones() ? IN_ZONES : ON_LOOPBACK;
+    }
+
+    private List<String> operations() {
+        return Objects.requireNonNullElse(operations, defaults().operations());
+    }
+
+    private int warmUp() {
+        return Objects.requireNonNullElse(warmUp, defaults().warmUpSeconds());
+    }
+
+    private int seconds() {
+        return Objects.requireNonNullElse(seconds, defaults().seconds());
+    }
+
     private int keysOf(int valueBytes) {
-        int most = subject.isCold() ? DEFAULT_COLD_KEYS : DEFAULT_KEYS;
+        int most = subject.isCold() ? DEFAULT_COLD_KEYS : defaults().keys();
         return keys != null ? keys : Math.min(most, MAX_DEFAULT_KEYS_BYTES / valueBytes);
     }
 
     private void requireSensible(int width, int value) {
-        boolean counts = width >= 1 && (keys == null || keys >= 1) && seconds >= 1 && rate >= 0 && warmUp >= 0;
+        boolean counts = width >= 1 && (keys == null || keys >= 1) && seconds() >= 1 && rate >= 0 && warmUp() >= 0;
         if (!counts || value < 1 || value > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException("--outstanding, --keys and --seconds start at 1, --rate and --warm-up"
                     + " at 0, --value is 1 to " + MAX_VALUE_BYTES);

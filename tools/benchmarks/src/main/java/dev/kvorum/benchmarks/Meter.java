@@ -8,18 +8,31 @@ import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.servers.KvorumAdmin;
 import dev.kvorum.benchmarks.servers.ProcessUsage;
 import dev.kvorum.benchmarks.servers.Servers;
+import dev.kvorum.benchmarks.servers.Zones;
 import io.vertx.core.Vertx;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Measures running servers through one client: the answers, and the processor time and disk writes that they cost. */
 final class Meter implements Gauge {
 
     /** The counters of the operating system at one moment. */
     private record Usage(
-            long nanos, long serverCpuMs, long clientCpuMs, long writtenBytes, long compilersMs, long compactionsMs) {}
+            long nanos,
+            long serverCpuMs,
+            long clientCpuMs,
+            long writtenBytes,
+            long compilersMs,
+            long compactionsMs,
+            Zones.@Nullable Counts zones) {
+
+        Zones.@Nullable Counts zonesSince(Usage before) {
+            return zones == null || before.zones == null ? null : zones.since(before.zones);
+        }
+    }
 
     private record LookUps(long hits, long misses) {}
 
@@ -65,7 +78,8 @@ final class Meter implements Gauge {
                 at[1].clientCpuMs - at[0].clientCpuMs,
                 known ? ProcessUsage.largestRssMib(servers.pids()) : -1,
                 known ? at[1].writtenBytes - at[0].writtenBytes : -1,
-                client instanceof ColdClient ? breakdown(at[0], at[1], before) : null);
+                client instanceof ColdClient ? breakdown(at[0], at[1], before) : null,
+                at[1].zonesSince(at[0]));
     }
 
     @Override
@@ -105,6 +119,7 @@ final class Meter implements Gauge {
                 ProcessUsage.cpuMs(List.of(ProcessHandle.current().pid())),
                 ProcessUsage.writtenBytes(servers.pids()),
                 ProcessUsage.threadsCpuMs(servers.pids(), COMPILERS),
-                ProcessUsage.threadsCpuMs(servers.pids(), COMPACTIONS));
+                ProcessUsage.threadsCpuMs(servers.pids(), COMPACTIONS),
+                servers.zoneCounts().orElse(null));
     }
 }

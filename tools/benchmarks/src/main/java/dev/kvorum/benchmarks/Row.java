@@ -1,7 +1,9 @@
 package dev.kvorum.benchmarks;
 
+import dev.kvorum.benchmarks.load.Operation;
 import dev.kvorum.benchmarks.load.Recorder;
 import dev.kvorum.benchmarks.load.Workload;
+import dev.kvorum.benchmarks.servers.Zones;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param rssMib memory of the largest server process at the end, in MiB; −1 if unknown
  * @param writtenBytes bytes that all servers together have written to storage; −1 if unknown
  * @param breakdown null without {@code --cold}
+ * @param zones what all servers together have cost while recording; null without {@code --zones}
  */
 record Row(
         String target,
@@ -27,7 +30,8 @@ record Row(
         long clientCpuMs,
         long rssMib,
         long writtenBytes,
-        @Nullable Breakdown breakdown) {
+        @Nullable Breakdown breakdown,
+        Zones.@Nullable Counts zones) {
 
     static final String HEAD = String.format(
             Locale.ROOT,
@@ -47,6 +51,9 @@ record Row(
             "B/op",
             "misses",
             "errors");
+
+    /** Follows {@link #HEAD} with {@code --zones}. */
+    static final String ZONES_HEAD = String.format(Locale.ROOT, " %9s %10s", "syncs/op", "zone B/op");
 
     long operations() {
         return recorder.latencies().getTotalCount();
@@ -70,6 +77,14 @@ record Row(
         return us(serverCpuMs - (breakdown == null ? 0 : breakdown.compilersMs()));
     }
 
+    double syncsPerRequest() {
+        return zones == null ? Double.NaN : (double) zones.syncs() / operations();
+    }
+
+    double zoneBytesPerRequest() {
+        return zones == null ? Double.NaN : (double) zones.bytes() / operations();
+    }
+
     /** A second line for the row, if it has a breakdown. */
     Optional<String> detail() {
         return Optional.ofNullable(breakdown)
@@ -89,12 +104,19 @@ record Row(
         if (!isClean) {
             System.out.println("  " + recorder.firstError());
         }
-        return isClean;
+        // A store that syncs in another way, or talks on other ports, would be measured without its delays.
+        boolean hasEscaped = zones != null
+                && workload.operation() == Operation.PUT
+                && (zones.syncs() == 0 || zones.bytes() < operations());
+        if (hasEscaped) {
+            System.out.println("  the syncs or the packets of " + target + " were not delayed");
+        }
+        return isClean && !hasEscaped;
     }
 
     String line() {
         Histogram latencies = recorder.latencies();
-        return String.format(
+        String line = String.format(
                 Locale.ROOT,
                 "%-14s %-9s %6d %6d %10.0f %9.2f %9.2f %9.2f %9.2f %11.2f %6.0f%% %8d %9d %7d %7d",
                 target,
@@ -112,11 +134,14 @@ record Row(
                 operations() == 0 || writtenBytes < 0 ? -1 : writtenBytes / operations(),
                 recorder.misses(),
                 recorder.errors());
+        return zones == null
+                ? line
+                : line + String.format(Locale.ROOT, " %9.3f %10.0f", syncsPerRequest(), zoneBytesPerRequest());
     }
 
     JsonObject json() {
         Histogram latencies = recorder.latencies();
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("target", target)
                 .put("op", operation)
                 .put("valueBytes", workload.valueBytes())
@@ -135,6 +160,7 @@ record Row(
                 .put("writtenBytes", writtenBytes)
                 .put("misses", recorder.misses())
                 .put("errors", recorder.errors());
+        return zones == null ? json : json.put("syncs", zones.syncs()).put("zoneBytes", zones.bytes());
     }
 
     private double us(long cpuMs) {

@@ -11,13 +11,17 @@ import dev.kvorum.benchmarks.servers.KvorumCluster;
 import dev.kvorum.benchmarks.servers.RedisServer;
 import dev.kvorum.benchmarks.servers.Servers;
 import dev.kvorum.benchmarks.servers.ValkeyCluster;
+import dev.kvorum.benchmarks.servers.Zones;
 import dev.kvorum.client.ClientOptions;
+import dev.kvorum.core.ring.Traffic.Kind;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options that say what is measured: which servers, and through which client. */
@@ -75,6 +79,21 @@ final class Subject {
     @Option(names = "--leader", description = "sends the load to a leader bucket")
     private boolean isLeader;
 
+    @Option(
+            names = "--redis",
+            paramLabel = "oneSlot|crossSlot",
+            description = "sends the load to a single-shard or a sharded Redis, and otherwise acts like --leader")
+    private @Nullable String redis;
+
+    @Option(
+            names = "--zones",
+            description = "delays the packets between the servers and their syncs, as in three zones of a cloud, and"
+                    + " counts both; needs root, and has shorter defaults for --ops, --keys, --seconds and --pairs")
+    private boolean hasZones;
+
+    @Mixin
+    private ZoneOptions zones = new ZoneOptions();
+
     @Option(names = "--read", description = "replicas that a read consults: quorum (default) or one")
     private String read = "quorum";
 
@@ -118,13 +137,15 @@ final class Subject {
                 "--read one needs a cluster that the bench starts: kvorum, etcd or cassandra");
         checkCluster();
         checkClient();
+        checkZones();
+        require(!isLeader || redis == null, "--leader and --redis each choose the bucket: give one of them");
         require(isClosed || !isAgainst(OPEN), "--against open needs --closed");
         require(!isClosed || startsKvorum(), "--closed is only for Kvorum nodes that the bench starts");
         require(!isClosed || (library == null && !isCold), "--closed takes neither --library nor --cold");
-        require(isLeader || !isAgainst(QUORUM), "--against quorum needs --leader");
-        require(!isLeader || startsKvorum(), "--leader is only for Kvorum nodes that the bench starts");
+        require(isLed() || !isAgainst(QUORUM), "--against quorum needs --leader");
+        require(!isLed() || startsKvorum(), "--leader is only for Kvorum nodes that the bench starts");
         require(
-                !isLeader || (!isClosed && !isCold && readLevel() == ReadLevel.QUORUM),
+                !isLed() || (!isClosed && !isCold && readLevel() == ReadLevel.QUORUM),
                 "--leader takes no --closed, --cold or --read one");
     }
 
@@ -153,8 +174,24 @@ final class Subject {
         }
     }
 
+    private void checkZones() {
+        require(hasZones || !zones.areGiven(), "--round-trip and --sync need --zones");
+        if (delays() != null) {
+            require(
+                    server == null && List.of("kvorum", VALKEY, ETCD).contains(target),
+                    "--zones needs a cluster that the bench starts: kvorum, valkey or etcd");
+            require(nodes == null || nodes == LEAST_NODES, "--zones has one node in each of three zones");
+            require(!isCold, "--zones does not delay reads from a volume, so it takes no --cold");
+        }
+    }
+
+    void checkTransfers() {
+        require(redis != null || !startsKvorum(), "--ops transfer needs --redis");
+    }
+
     void checkOverload() {
         require(!isClosed, "--overload takes no --closed");
+        require(!hasZones, "--overload takes no --zones");
         require(against == null, "--overload measures one cluster: it takes no --against");
         require(
                 client == null && library == null && speaksResp(),
@@ -164,7 +201,8 @@ final class Subject {
 
     void checkCopy() {
         require(!isClosed, "--copy takes no --closed");
-        require(!isLeader, "--copy takes no --leader");
+        require(!isLed(), "--copy takes no --leader");
+        require(!hasZones, "--copy takes no --zones");
         require(
                 startsKvorum() && !isAgainstOtherStore(),
                 "--copy compares only builds of Kvorum that the bench starts");
@@ -186,7 +224,7 @@ final class Subject {
     }
 
     void checkCollectionsAndScripts() {
-        require(isLeader || !startsKvorum(), "collections and scripts need --leader");
+        require(isLed() || !startsKvorum(), "collections and scripts need --leader");
         require(
                 speaksResp() && !isAgainst(ETCD) && !isAgainst(QUORUM),
                 "collections and scripts take neither etcd, cassandra nor --against quorum");
@@ -206,16 +244,16 @@ final class Subject {
         return switch (target) {
             case "redis" -> RedisServer.inMemory();
             case "redis-fsync" -> RedisServer.synced();
-            case "etcd" -> EtcdCluster.start();
+            case "etcd" -> EtcdCluster.start(delays());
             case "cassandra" -> CassandraCluster.start(home(), cassandraJava);
-            case VALKEY -> ValkeyCluster.start();
+            case VALKEY -> ValkeyCluster.start(delays());
             default -> startKvorum();
         };
     }
 
     private Servers startKvorum() {
-        if (isLeader) {
-            return KvorumCluster.startLed(shape(home()));
+        if (isLed()) {
+            return KvorumCluster.startWith(shape(home()), List.of(bucket()));
         }
         return isClosed ? KvorumCluster.startClosed(shape(home())) : startOwnBuild();
     }
@@ -236,7 +274,40 @@ final class Subject {
                 Objects.requireNonNullElse(nodes, LEAST_NODES),
                 loops,
                 read,
-                hasDefaultJit && !isAgainstJar());
+                hasDefaultJit && !isAgainstJar(),
+                delays());
+    }
+
+    boolean hasZones() {
+        return hasZones;
+    }
+
+    String describeZones() {
+        return zones.describe();
+    }
+
+    private Zones.@Nullable Delays delays() {
+        return hasZones ? zones.delays() : null;
+    }
+
+    private Kind bucket() {
+        return switch (redis) {
+            case null -> isLeader ? Kind.LEADER : Kind.QUORUM;
+            case "oneSlot" -> Kind.ONE_SLOT;
+            case "crossSlot" -> Kind.CROSS_SLOT;
+            default -> throw new IllegalArgumentException("--redis takes oneSlot or crossSlot, not \"" + redis + '"');
+        };
+    }
+
+    private boolean isLed() {
+        return bucket() != Kind.QUORUM;
+    }
+
+    /** Empty unless the row is from plain connections to Kvorum in zones, which is what the model describes. */
+    Optional<Estimate> estimate(Row row) {
+        return hasZones && row.target().equals("kvorum") && readLevel() == ReadLevel.QUORUM
+                ? Estimate.of(bucket(), row.workload(), row.perSecond())
+                : Optional.empty();
     }
 
     boolean hasOtherBuild() {
@@ -251,9 +322,9 @@ final class Subject {
     @Nullable
     Servers startOther() {
         if (isAgainst(ETCD)) {
-            return EtcdCluster.start();
+            return EtcdCluster.start(delays());
         }
-        return against == null ? null : isAgainst(VALKEY) ? ValkeyCluster.start() : startOtherBuild();
+        return against == null ? null : isAgainst(VALKEY) ? ValkeyCluster.start(delays()) : startOtherBuild();
     }
 
     KvorumCluster startOtherBuild() {
@@ -262,7 +333,7 @@ final class Subject {
         }
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
         var other = new KvorumCluster.Shape(Objects.requireNonNull(against), size, loops, read, hasDefaultJit);
-        return isLeader ? KvorumCluster.startSecondLed(other) : KvorumCluster.startSecond(other);
+        return KvorumCluster.startSecond(other.in(delays()), bucket());
     }
 
     String otherName() {
@@ -277,8 +348,12 @@ final class Subject {
         if (!isAgainst(VALKEY)) {
             return client(clients, outstanding);
         }
+        // A replica reports its sync only when a later WAITAOF asks, or after a second. In zones, a few connections
+        // would all be waiting at once.
         return clients.valkey(
-                client == null ? Integer.MAX_VALUE : client * Objects.requireNonNullElse(nodes, LEAST_NODES));
+                client == null || hasZones
+                        ? Integer.MAX_VALUE
+                        : client * Objects.requireNonNullElse(nodes, LEAST_NODES));
     }
 
     /**
@@ -320,7 +395,8 @@ final class Subject {
 
     /** The options that describe the measured cluster, for the JSON output. Those that were not given are null. */
     JsonObject json() {
-        return new JsonObject().put("nodes", nodes).put("loops", loops).put("jar", jar == null ? null : jar.toString());
+        JsonObject json = JsonObject.of("nodes", nodes, "loops", loops, "jar", jar == null ? null : jar.toString());
+        return hasZones ? json.mergeIn(zones.json()) : json;
     }
 
     private ReadLevel readLevel() {
@@ -343,7 +419,7 @@ final class Subject {
         return Path.of(name).equals(against);
     }
 
-    private boolean isAgainstOtherStore() {
+    boolean isAgainstOtherStore() {
         return isAgainst(VALKEY) || isAgainst(ETCD);
     }
 

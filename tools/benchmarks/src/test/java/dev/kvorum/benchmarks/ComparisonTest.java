@@ -43,6 +43,6 @@ class ComparisonTest {
         Recorder recorder = new Recorder();
         recorder.latencies().recordValueWithCount(latencyNs, answers);
         Workload workload = new Workload(Operation.PUT, 1, 1, 1, 0, 1);
-        return new Row("kvorum", "put", workload, 1, recorder, 1_000, 0, 0, 0, breakdown);
+        return new Row("kvorum", "put", workload, 1, recorder, 1_000, 0, 0, 0, breakdown, null);
     }
 }

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.kvorum.benchmarks.load.Operation;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.servers.KvorumCluster.Shape;
+import dev.kvorum.benchmarks.servers.Zones;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +69,18 @@ class MainTest {
             --failing-logins 5                          | --failing-logins needs --closed
             --closed --against open --failing-logins 5  | takes no --against
             --closed --failing-logins 0                 | --failing-logins is 1 to 3000
+            --sync 3                                    | --round-trip and --sync need --zones
+            --zones --round-trip 101                    | are 0 to 100 milliseconds
+            --zones --sync NaN                          | are 0 to 100 milliseconds
+            --zones --target redis                      | --zones needs a cluster that the bench starts
+            --zones --server 127.0.0.1:1                | --zones needs a cluster that the bench starts
+            --zones --nodes 6                           | one node in each of three zones
+            --zones --cold                              | it takes no --cold
+            --zones --copy move                         | --copy takes no --zones
+            --zones --overload 2                        | --overload takes no --zones
+            --redis sharded                             | --redis takes oneSlot or crossSlot
+            --redis oneSlot --leader                    | give one of them
+            --leader --ops transfer                     | --ops transfer needs --redis
             """)
     void optionsThatMakeNoSenseAreRefused(String arguments, String message) {
         assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);
@@ -114,6 +128,20 @@ class MainTest {
                 .subject();
 
         assertThat(subject.shape(Path.of("checkout"))).isEqualTo(new Shape(Path.of("old.jar"), 9, 4, "one", true));
+    }
+
+    @Test
+    void zonesHaveDelaysAndShorterDefaults() {
+        Main main = parse("--zones --round-trip 0.5");
+
+        assertThat(main.subject().shape(Path.of("checkout")).zones())
+                .isEqualTo(new Zones.Delays(Duration.ofNanos(500_000), Duration.ofMillis(2)));
+        assertThat(main.workloads())
+                .containsExactly(
+                        new Workload(Operation.PUT, 256, 100, 20_000, 0, 3),
+                        new Workload(Operation.GET, 256, 100, 20_000, 0, 3));
+        assertThat(parse("--zones --ops mixed --seconds 10 --keys 7").workloads())
+                .containsExactly(new Workload(Operation.MIXED, 256, 100, 7, 0, 10));
     }
 
     private static Main parse(String arguments) {

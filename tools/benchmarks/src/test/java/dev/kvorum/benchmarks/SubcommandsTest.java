@@ -39,6 +39,19 @@ class SubcommandsTest {
                 .withMessageContaining(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            latency --sync -1   | --round-trip and --sync are 0 to 100
+            latency --value 0   | --value is 1 to 10224
+            latency --seconds 0 | --seconds at 1
+            --zones latency     | give all options after the word latency
+            """)
+    void latencyRefusesOptionsThatMakeNoSense(String arguments, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(((Latency) parse(arguments))::check)
+                .withMessageContaining(message);
+    }
+
     @Test
     void allScenesRunUnlessSomeAreNamed() {
         Scenes.Plan all = ((Busy) parse("busy")).plan();
@@ -65,7 +78,7 @@ class SubcommandsTest {
         Recorder recorder = new Recorder();
         recorder.latencies().recordValueWithCount(5_000_000, requests);
         Workload workload = new Workload(Operation.PUT, 1, 1, 1, 0, 10);
-        return new Row("leader", "put", workload, 10, recorder, serverCpuMs, 0, 0, 0, null);
+        return new Row("leader", "put", workload, 10, recorder, serverCpuMs, 0, 0, 0, null, null);
     }
 
     private static Object parse(String arguments) {

@@ -19,12 +19,14 @@ public enum Operation {
     ZRANGE(Target.ZSET),
     RPUSH(Target.LIST),
     /** The Lua script of a rate limiter. */
-    SCRIPT(Target.COUNTERS);
+    SCRIPT(Target.COUNTERS),
+    /** A Lua script that decrements one counter and increments another. */
+    TRANSFER(Target.COUNTERS);
 
     /** The data on which an operation works. */
     public enum Target {
         STRINGS,
-        /** The script creates them, so they need no filling. */
+        /** The scripts create them, so they need no filling. */
         COUNTERS,
         HASH,
         ZSET,

@@ -21,6 +21,7 @@ public final class Requests {
     private static final int RANGE_MEMBERS = 10;
     private static final byte[] RATE_LIMITER = ascii(
             "local n = redis.call('INCR', KEYS[1]) if n == 1 then redis.call('EXPIRE', KEYS[1], 60) end return n");
+    private static final byte[] TRANSFER = ascii("redis.call('DECR', KEYS[1]) return redis.call('INCR', KEYS[2])");
 
     private final Workload workload;
     private final byte[] collection;
@@ -59,6 +60,7 @@ public final class Requests {
             case ZRANGE -> command("ZRANGE", collection, decimal(key), decimal(key + RANGE_MEMBERS - 1));
             case RPUSH -> command("RPUSH", collection, value);
             case SCRIPT -> command("EVAL", RATE_LIMITER, decimal(1), ascii("count:" + key));
+            case TRANSFER -> command("EVAL", TRANSFER, decimal(2), ascii("count:" + key), ascii("count:" + drawNumber()));
         }
         return read;
     }
@@ -102,7 +104,7 @@ public final class Requests {
     public boolean drawIsRead() {
         return switch (workload.operation()) {
             case GET, HOT, HGET, ZRANGE -> true;
-            case PUT, HSET, ZADD, RPUSH, SCRIPT -> false;
+            case PUT, HSET, ZADD, RPUSH, SCRIPT, TRANSFER -> false;
             case MIXED -> random.nextBoolean();
         };
     }

@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Starts three members of etcd. As by default, a majority of them syncs each write before it is answered. */
 public final class EtcdCluster {
 
+    private static final String SUBNET = "127.8.2.";
     private static final int MEMBERS = 3;
     private static final int CLIENT_PORT = 2379;
     private static final int PEER_PORT = 2380;
@@ -24,10 +26,11 @@ public final class EtcdCluster {
     private EtcdCluster() {}
 
     /** Starts the etcd cluster, and returns when every member is healthy. */
-    public static Servers start() {
+    public static Servers start(Zones.@Nullable Delays zones) {
         String program = OwnProcesses.program("etcd", "install it (Debian: etcd-server, conda-forge: etcd)");
         PatientHttp http = new PatientHttp();
         return OwnProcesses.startAll("etcd", processes -> {
+            processes.separate(zones, SUBNET + "0/24", PEER_PORT);
             for (int member = 0; member < MEMBERS; member++) {
                 processes.start(
                         command(program, member, processes.directory("member-" + member)),
@@ -63,6 +66,6 @@ public final class EtcdCluster {
     }
 
     private static String host(int member) {
-        return "127.8.2." + (member + 1);
+        return SUBNET + (member + 1);
     }
 }

@@ -1,5 +1,6 @@
 package dev.kvorum.benchmarks.servers;
 
+import dev.kvorum.core.ring.Traffic.Kind;
 import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.NodeJvm;
 import dev.kvorum.testkit.NodeLauncher;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -33,8 +35,24 @@ public final class KvorumCluster implements Servers {
      * @param read the consistency level of reads in the default bucket, since the Redis protocol cannot choose one for
      *     a request
      * @param hasDefaultJit whether the nodes run without the huge pages and inlining limits of their container image
+     * @param zones null if the nodes get no delays
      */
-    public record Shape(Path jar, int nodes, @Nullable Integer loops, String read, boolean hasDefaultJit) {}
+    public record Shape(
+            Path jar,
+            int nodes,
+            @Nullable Integer loops,
+            String read,
+            boolean hasDefaultJit,
+            Zones.@Nullable Delays zones) {
+
+        public Shape(Path jar, int nodes, @Nullable Integer loops, String read, boolean hasDefaultJit) {
+            this(jar, nodes, loops, read, hasDefaultJit, null);
+        }
+
+        public Shape in(Zones.@Nullable Delays delays) {
+            return new Shape(jar, nodes, loops, read, hasDefaultJit, delays);
+        }
+    }
 
     /** The number of zones. It is also the replication factor, and the number of voters. */
     private static final int ZONES = 3;
@@ -45,6 +63,7 @@ public final class KvorumCluster implements Servers {
     private static final String SAVED = "saved";
 
     private static final int RESP_PORT = 6379;
+    private static final int[] PEER_PORTS = {7600, 7601};
     private static final Duration PATIENCE_PER_NODE = Duration.ofSeconds(40);
 
     private final OwnProcesses processes;
@@ -66,7 +85,7 @@ public final class KvorumCluster implements Servers {
 
     /** Starts the nodes, bootstraps the cluster, and returns when every node is ready and at its feature level. */
     public static KvorumCluster start(Shape shape) {
-        return start(shape, "127.8.0.", cluster -> cluster.foundIn("quorum"));
+        return start(shape, "127.8.0.", cluster -> cluster.foundIn(List.of(Kind.QUORUM)));
     }
 
     /** Like {@link #start(Shape)}, but with TLS between the nodes, and doors that need TLS and a user's password. */
@@ -74,9 +93,9 @@ public final class KvorumCluster implements Servers {
         return start(shape, "127.8.0.", KvorumCluster::foundClosed);
     }
 
-    /** Like {@link #start(Shape)}, but the default bucket is a leader bucket. */
-    public static Servers startLed(Shape shape) {
-        return start(shape, "127.8.0.", cluster -> cluster.foundIn("leader"));
+    /** Like {@link #start(Shape)}, but with these buckets as databases 0, 1 and so on. The first is the default. */
+    public static Servers startWith(Shape shape, List<Kind> buckets) {
+        return start(shape, "127.8.0.", cluster -> cluster.foundIn(buckets));
     }
 
     /** Like {@link #start(Shape)}, but with a bucket of each {@link BucketKind}, and a store for backups. */
@@ -86,12 +105,12 @@ public final class KvorumCluster implements Servers {
 
     /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
     public static KvorumCluster startSecond(Shape shape) {
-        return start(shape, "127.8.4.", cluster -> cluster.foundIn("quorum"));
+        return startSecond(shape, Kind.QUORUM);
     }
 
-    /** Like {@link #startSecond}, but the default bucket is a leader bucket. */
-    public static KvorumCluster startSecondLed(Shape shape) {
-        return start(shape, "127.8.4.", cluster -> cluster.foundIn("leader"));
+    /** Like {@link #startSecond(Shape)}, but the default bucket is of this kind. */
+    public static KvorumCluster startSecond(Shape shape, Kind bucket) {
+        return start(shape, "127.8.4.", cluster -> cluster.foundIn(List.of(bucket)));
     }
 
     private static KvorumCluster start(Shape shape, String subnet, UnaryOperator<KvorumCluster> founder) {
@@ -99,12 +118,30 @@ public final class KvorumCluster implements Servers {
             throw new IllegalArgumentException(
                     "no server to start at " + shape.jar() + ": build it first, or give --jar");
         }
-        return OwnProcesses.startAs("kvorum", processes -> founder.apply(new KvorumCluster(processes, shape, subnet)));
+        return OwnProcesses.startAs("kvorum", processes -> {
+            processes.separate(shape.zones(), subnet + "0/24", PEER_PORTS);
+            return founder.apply(new KvorumCluster(processes, shape, subnet));
+        });
     }
 
-    private KvorumCluster foundIn(String mode) {
-        JsonObject bucket = KvorumAdmin.bucket(shape.read()).put("mode", mode);
-        return foundWith(List.of(mode.equals("leader") ? bucket.put("scripts", true) : bucket));
+    private KvorumCluster foundIn(List<Kind> buckets) {
+        return foundWith(IntStream.range(0, buckets.size())
+                .mapToObj(database -> bucket(buckets.get(database), database))
+                .toList());
+    }
+
+    private JsonObject bucket(Kind kind, int database) {
+        JsonObject bucket = KvorumAdmin.bucket(shape.read());
+        if (database > 0) {
+            bucket.put("name", "bucket-" + database).put("database", database);
+        }
+        if (kind != Kind.QUORUM) {
+            bucket.put("mode", "leader").put("scripts", true);
+        }
+        if (kind == Kind.ONE_SLOT || kind == Kind.CROSS_SLOT) {
+            bucket.put(kind.word(), true).put("maxPairBytes", 131_072);
+        }
+        return bucket;
     }
 
     private KvorumCluster foundMixed() {
@@ -127,7 +164,7 @@ public final class KvorumCluster implements Servers {
                 processes.directory("keys"), nodes.stream().map(this::host).toList());
         settings = Map.of("KV_NODE_KEYS", keys.directory().toString());
         entrance = keys.entrance();
-        foundIn("quorum");
+        foundIn(List.of(Kind.QUORUM));
         admin.send(0, "PUT", "users/bench", JsonObject.of("defaultBucket", "default", "password", entrance.password()));
         nodes.forEach(node -> processes.await(node, patience(), () -> admin.knowsAUser(node)));
         keys.closeDoors();
@@ -279,6 +316,11 @@ public final class KvorumCluster implements Servers {
     @Override
     public List<Long> pids() {
         return processes.pids();
+    }
+
+    @Override
+    public Optional<Zones.Counts> zoneCounts() {
+        return processes.zoneCounts();
     }
 
     @Override

@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Server processes that are started for one measurement. After it they are stopped, and their directory is deleted. */
 final class OwnProcesses implements Servers {
@@ -32,6 +34,7 @@ final class OwnProcesses implements Servers {
     private final List<ServerProcess> children = new ArrayList<>();
 
     private Consumer<ServerProcess> stop = ServerProcess::askToStop;
+    private @Nullable Zones zones;
     private boolean closed;
 
     private OwnProcesses(String name) {
@@ -90,6 +93,15 @@ final class OwnProcesses implements Servers {
      */
     synchronized void killAtTheEnd() {
         stop = ServerProcess::close;
+    }
+
+    /** Puts the servers that are started from now on into {@link Zones}, unless there are no delays. */
+    synchronized void separate(Zones.@Nullable Delays delays, String network, int... ports) {
+        requireOpen();
+        if (delays != null) {
+            zones = new Zones(delays, directory, network, ports);
+            killAtTheEnd();
+        }
     }
 
     /** Works on files in the servers' directory. The cleanup waits meanwhile, or it would miss the newest files. */
@@ -189,7 +201,8 @@ final class OwnProcesses implements Servers {
 
     private synchronized ServerProcess spawn(ProcessBuilder builder, String host, String log) {
         requireOpen();
-        children.add(ServerProcess.start(name, builder, host, directory.resolve(log + ".log")));
+        ProcessBuilder command = zones == null ? builder : zones.wrap(builder);
+        children.add(ServerProcess.start(name, command, host, directory.resolve(log + ".log")));
         return children.getLast();
     }
 
@@ -204,6 +217,12 @@ final class OwnProcesses implements Servers {
     }
 
     @Override
+    public synchronized Optional<Zones.Counts> zoneCounts() {
+        requireOpen();
+        return Optional.ofNullable(zones).map(Zones::counts);
+    }
+
+    @Override
     public synchronized void close() {
         closed = true;
         children.forEach(stop);
@@ -212,6 +231,10 @@ final class OwnProcesses implements Servers {
             Directories.delete(directory);
         } catch (UncheckedIOException left) {
             System.err.println("bench: " + directory + " was not removed: " + left.getMessage());
+        }
+        if (zones != null) {
+            zones.close();
+            zones = null;
         }
     }
 }

@@ -5,6 +5,8 @@ import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** A Valkey primary with two replicas, all of which sync their logs for each write. Clients use only the primary. */
 public record ValkeyCluster(Servers all) implements Servers {
@@ -14,10 +16,12 @@ public record ValkeyCluster(Servers all) implements Servers {
     private static final int REPLICAS = 2;
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    public static Servers start() {
+    public static Servers start(Zones.@Nullable Delays zones) {
         String program = OwnProcesses.program("valkey-server", "install it (conda-forge: valkey-server)");
         return new ValkeyCluster(OwnProcesses.startAll("valkey", processes -> {
             processes.killAtTheEnd();
+            // Clients and replicas use the same port, but only replicas connect from an address of this subnet.
+            processes.separate(zones, SUBNET + "0/24");
             for (int node = 0; node <= REPLICAS; node++) {
                 ProcessBuilder builder = command(program, node);
                 builder.directory(processes.directory("valkey-" + node).toFile());
@@ -35,7 +39,7 @@ public record ValkeyCluster(Servers all) implements Servers {
         // A rewrite runs in a child process, whose processor time would not be counted.
         builder.command().addAll(List.of("--auto-aof-rewrite-percentage", "0"));
         if (node > 0) {
-            builder.command().addAll(List.of("--replicaof", host(0), "" + PORT));
+            builder.command().addAll(List.of("--replicaof", host(0), "" + PORT, "--bind-source-addr", host(node)));
         }
         return builder;
     }
@@ -62,6 +66,11 @@ public record ValkeyCluster(Servers all) implements Servers {
     @Override
     public List<Long> pids() {
         return all.pids();
+    }
+
+    @Override
+    public Optional<Zones.Counts> zoneCounts() {
+        return all.zoneCounts();
     }
 
     @Override
