@@ -18,9 +18,6 @@ import java.util.stream.Stream;
  */
 public final class SlowLinks implements AutoCloseable {
 
-    private static final String RULE = "POSTROUTING -t mangle -w -o lo %s -j NFQUEUE --queue-num %s --queue-bypass";
-    private static final String PORTS = "-p %s -%2$s %3$s -m multiport --%2$sports %4$s";
-
     private final List<Cleanup> rules = new ArrayList<>();
     private final Process queue;
     private Duration roundTrip = Duration.ZERO;
@@ -44,7 +41,9 @@ public final class SlowLinks implements AutoCloseable {
         }
         try {
             String number = answer();
-            matches(network, ports).forEach(match -> add(RULE.formatted(match, number)));
+            for (String match : matches(network, ports)) {
+                add("POSTROUTING -t mangle -w -o lo " + match + " -j NFQUEUE --queue-bypass --queue-num " + number);
+            }
         } catch (IOException | RuntimeException | AssertionError failed) {
             close();
             throw failed;
@@ -57,7 +56,9 @@ public final class SlowLinks implements AutoCloseable {
         }
         String list = IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(","));
         return Stream.of("tcp", "udp")
-                .flatMap(protocol -> Stream.of("d", "s").map(end -> PORTS.formatted(protocol, end, network, list)))
+                .flatMap(protocol -> Stream.of("d", "s")
+                        .map(end -> "-p %s -%2$s %3$s -m multiport --%2$sports %4$s"
+                                .formatted(protocol, end, network, list)))
                 .toList();
     }
 
