@@ -1,5 +1,7 @@
 package dev.kvorum.core.ring;
 
+import java.math.BigInteger;
+
 /**
  * An estimate of what a load asks of each volume and of the links between zones. All figures are for one second.
  * {@code docs/operating/capacity.md} explains the rules, and {@code ./kvorum bench --zones} prints the estimate beside
@@ -24,17 +26,23 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
     /** The largest write that cloud volumes count as one operation. */
     private static final int IO_BYTES = 256 << 10;
 
+    /** The headers of TCP and IP for a request, its reply and an acknowledgement. */
+    private static final int HEADER_BYTES = 150;
+
+    /** How often a second one node sends requests to another. Further requests share these packets. */
+    private static final int MAX_BATCHES_PER_LINK = 1_500;
+
     private static final int IDLE_BYTES_PER_NODE = 3_333;
     private static final int SECONDS_PER_MONTH = 30 * 24 * 3_600;
 
     /** A kind of bucket, and what a request costs in it. */
     public enum Kind {
-        QUORUM("quorum", 1, 1, 300, 300),
-        LEADER("leader", 1, 1, 400, 300),
-        ONE_SLOT("oneSlot", 1, 1, 400, 300),
-        CROSS_SLOT("crossSlot", 1, 1, 400, 300),
+        QUORUM("quorum", 1, 1, 130, 100),
+        LEADER("leader", 1, 1, 250, 40),
+        ONE_SLOT("oneSlot", 1, 1, 250, 40),
+        CROSS_SLOT("crossSlot", 1, 1, 250, 40),
         /** A {@code crossSlot} bucket in which each write is a transaction on keys in two slots. */
-        TRANSACTIONS("crossSlotTransactions", 2, 3, 1_200, 300);
+        TRANSACTIONS("crossSlotTransactions", 2, 3, 1_650, 40);
 
         private final String word;
         private final int keysPerWrite;
@@ -44,8 +52,7 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
 
         /**
          * @param syncsPerWrite on each replica, while no other write shares them
-         * @param writeBytes what a write sends over each link that it uses, beside keys and values: versions, replies
-         *     and the headers of TCP
+         * @param writeBytes what a write sends over each link that it uses, beside keys, values and TCP's headers
          * @param readBytes the same for a read
          */
         Kind(String word, int keysPerWrite, int syncsPerWrite, int writeBytes, int readBytes) {
@@ -71,63 +78,83 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
         }
 
         /** How many replicas of a shard are outside the zone of its home, on average. */
-        double remoteReplicas() {
+        long remoteReplicasPerMille() {
             long fewer = factor / zones;
             long fullerZones = factor % zones;
             long pairsInAZone = fullerZones * (fewer + 1) * (fewer + 1) + (zones - fullerZones) * fewer * fewer;
-            return factor - (double) pairsInAZone / factor;
+            return 1_000 * factor - 1_000 * pairsInAZone / factor;
         }
 
         /** The share of requests whose client is connected to a node outside the zone of the home. */
-        double forwardedShare() {
-            return (zones - 1.0) / zones;
+        long forwardedPerMille() {
+            return 1_000 - 1_000 / zones;
         }
 
         /** The share of requests whose client is connected to a node in a zone without a replica. */
-        double shareWithoutReplica() {
-            return Math.max(0.0, (double) (zones - factor) / zones);
+        long withoutReplicaPerMille() {
+            return Math.max(0, 1_000 - 1_000 * factor / zones);
         }
     }
 
     /** Assumes that clients spread their requests evenly over the nodes and the keys. */
     public static Traffic of(Kind kind, Capacity.Stock data, Capacity.Load load, Cluster cluster) {
-        double writes = load.ops() * load.writePercent() / 100.0;
-        double reads = load.ops() - writes;
         long pairBytes = data.keyBytes() + data.valueBytes();
-        long writtenBytes = kind.keysPerWrite * pairBytes;
+        long writtenBytes = kind.keysPerWrite * pairBytes + kind.writeBytes;
 
-        // The only shard of a oneSlot bucket stays on its replicas, however many nodes there are.
-        double writesOfVolume = kind == Kind.ONE_SLOT ? writes : writes * cluster.factor() / cluster.nodes();
-        double readsOfVolume =
-                switch (kind) {
-                    case QUORUM -> reads * Math.ceilDiv(cluster.factor() + 1, 2) / cluster.nodes();
-                    case ONE_SLOT -> reads;
-                    case LEADER, CROSS_SLOT, TRANSACTIONS -> reads / cluster.nodes();
+        // Of this many requests, the busiest volume gets the writes and reads below. The only shard of a oneSlot
+        // bucket gets all of them, however many nodes there are.
+        long requests = 100 * cluster.nodes();
+        long writes = load.writePercent() * (kind == Kind.ONE_SLOT ? cluster.nodes() : cluster.factor());
+        long reads = (100 - load.writePercent())
+                * switch (kind) {
+                    case QUORUM -> cluster.factor() / 2 + 1;
+                    case ONE_SLOT -> cluster.nodes();
+                    case LEADER, CROSS_SLOT, TRANSACTIONS -> 1;
                 };
-        double syncs = Math.min(MAX_SYNCS, writesOfVolume * kind.syncsPerWrite);
-        double bulkIos = writesOfVolume * (writtenBytes + kind.writeBytes) * WRITE_AMPLIFICATION / IO_BYTES;
+        long syncs = Math.min(MAX_SYNCS, scale(load.ops(), writes * kind.syncsPerWrite, requests));
+        long bulkIos = scale(load.ops(), writes * writtenBytes * WRITE_AMPLIFICATION, requests * IO_BYTES);
         // A write reads the former version of its key.
-        double lookUps = readsOfVolume + writesOfVolume * kind.keysPerWrite;
+        long readIos = (reads + writes * kind.keysPerWrite) * Math.max(1, Math.ceilDiv(pairBytes, IO_BYTES));
 
-        double zoneBytes = (cluster.zones() == 1 ? 0 : cluster.nodes() * IDLE_BYTES_PER_NODE)
-                + writes * (cluster.remoteReplicas() + cluster.forwardedShare()) * (writtenBytes + kind.writeBytes)
-                + reads * zoneBytesOfRead(kind, pairBytes, cluster);
         return new Traffic(
-                Math.round(syncs),
-                Math.round(syncs * IOS_PER_SYNC + bulkIos),
-                Math.round(lookUps * Math.max(1, Math.ceilDiv(pairBytes, IO_BYTES))),
-                Math.round(zoneBytes));
+                syncs,
+                syncs * IOS_PER_SYNC + bulkIos,
+                scale(load.ops(), readIos, requests),
+                cluster.zones() == 1 ? 0 : zoneBytes(kind, pairBytes, load, cluster));
     }
 
-    /** A quorum read takes the value from its own zone. Both kinds of read ask the rest of a majority for no value. */
-    private static double zoneBytesOfRead(Kind kind, long pairBytes, Cluster cluster) {
-        double fetched = kind == Kind.QUORUM ? cluster.shareWithoutReplica() : cluster.forwardedShare();
-        double asked = Math.min(cluster.remoteReplicas(), (double) Math.floorDiv(cluster.factor(), 2));
-        return fetched * (pairBytes + kind.readBytes) + asked * kind.readBytes;
+    private static long zoneBytes(Kind kind, long pairBytes, Capacity.Load load, Cluster cluster) {
+        // The exchanges between zones of 100,000 requests. A write makes one with each remote replica, and one if it
+        // is forwarded. A read may fetch the value, which a quorum read finds in its own zone, and asks the rest of a
+        // majority without getting the value.
+        long readPercent = 100 - load.writePercent();
+        long writes = load.writePercent() * (cluster.remoteReplicasPerMille() + cluster.forwardedPerMille());
+        long fetches =
+                readPercent * (kind == Kind.QUORUM ? cluster.withoutReplicaPerMille() : cluster.forwardedPerMille());
+        long questions = readPercent * Math.min(cluster.remoteReplicasPerMille(), cluster.factor() / 2 * 1_000);
+        long bytes = writes * (kind.keysPerWrite * pairBytes + kind.writeBytes)
+                + fetches * (pairBytes + kind.readBytes)
+                + questions * kind.readBytes;
+
+        long links = cluster.nodes() * (cluster.nodes() - cluster.nodes() / cluster.zones());
+        long exchanges = scale(load.ops(), writes + fetches + questions, 100_000);
+        return cluster.nodes() * IDLE_BYTES_PER_NODE
+                + Math.min(exchanges, links * MAX_BATCHES_PER_LINK) * HEADER_BYTES
+                + scale(load.ops(), bytes, 100_000);
     }
 
     /** {@link #zoneBytes} over 30 days, in units of 10⁹ bytes. */
     public long zoneGbPerMonth() {
-        return Math.round(zoneBytes / 1e9 * SECONDS_PER_MONTH);
+        return scale(zoneBytes, SECONDS_PER_MONTH, 1_000_000_000);
+    }
+
+    /** Rounds {@code amount × times ÷ divisor}, and caps it so that a sum of two results cannot overflow. */
+    private static long scale(long amount, long times, long divisor) {
+        return BigInteger.valueOf(amount)
+                .multiply(BigInteger.valueOf(times))
+                .add(BigInteger.valueOf(divisor / 2))
+                .divide(BigInteger.valueOf(divisor))
+                .min(BigInteger.valueOf(Long.MAX_VALUE / 2))
+                .longValueExact();
     }
 }

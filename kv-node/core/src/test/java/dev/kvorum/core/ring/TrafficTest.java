@@ -37,7 +37,7 @@ class TrafficTest {
         long ofLargerValues = of(kind, 1_100, 1_000, writePercent, cluster).zoneBytes();
         long ofSmallerValues = of(kind, 100, 1_000, writePercent, cluster).zoneBytes();
 
-        assertThat((ofLargerValues - ofSmallerValues) / 1e6).isCloseTo(crossings, within(0.001));
+        assertThat((ofLargerValues - ofSmallerValues) / 1e6).isCloseTo(crossings, within(0.002));
     }
 
     @Test
@@ -45,6 +45,15 @@ class TrafficTest {
         assertThat(of(Kind.LEADER, 100, 100, 100, THREE).syncs()).isEqualTo(100);
         assertThat(of(Kind.TRANSACTIONS, 100, 100, 100, THREE).syncs()).isBetween(200L, 300L);
         assertThat(of(Kind.LEADER, 100, 100_000, 100, THREE).syncs()).isEqualTo(500);
+    }
+
+    @Test
+    void requestsSharePacketsUnderLoad() {
+        long idle = of(Kind.QUORUM, 100, 0, 0, THREE).zoneBytes();
+        long ofHundred = of(Kind.QUORUM, 100, 100, 0, THREE).zoneBytes() - idle;
+
+        assertThat(of(Kind.QUORUM, 100, 1_000, 0, THREE).zoneBytes() - idle).isEqualTo(10 * ofHundred);
+        assertThat(of(Kind.QUORUM, 100, 100_000, 0, THREE).zoneBytes() - idle).isLessThan(800 * ofHundred);
     }
 
     @Test
