@@ -228,7 +228,8 @@ public final class Main implements Callable<Integer> {
             String name = failingLogins == null ? subject.name() : BesideFailingLogins.UNDISTURBED;
             Meter own = meter(name, vertx, servers, subject::client);
             Comparison comparison = comparison(own, vertx, servers, others);
-            System.out.println(subject.hasZones() ? subject.describeZones() + "\n" + Row.HEAD + Row.ZONES_HEAD : Row.HEAD);
+            System.out.println(
+                    subject.hasZones() ? subject.describeZones() + "\n" + Row.HEAD + Row.ZONES_HEAD : Row.HEAD);
             for (Workload workload : workloads) {
                 String operation = subject.nameOf(workload.operation());
                 if (comparison == null) {

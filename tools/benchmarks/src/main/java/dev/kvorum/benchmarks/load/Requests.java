@@ -60,7 +60,8 @@ public final class Requests {
             case ZRANGE -> command("ZRANGE", collection, decimal(key), decimal(key + RANGE_MEMBERS - 1));
             case RPUSH -> command("RPUSH", collection, value);
             case SCRIPT -> command("EVAL", RATE_LIMITER, decimal(1), ascii("count:" + key));
-            case TRANSFER -> command("EVAL", TRANSFER, decimal(2), ascii("count:" + key), ascii("count:" + drawNumber()));
+            case TRANSFER ->
+                command("EVAL", TRANSFER, decimal(2), ascii("count:" + key), ascii("count:" + drawNumber()));
         }
         return read;
     }
