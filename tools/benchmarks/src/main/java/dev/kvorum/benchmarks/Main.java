@@ -176,8 +176,9 @@ public final class Main implements Callable<Integer> {
     }
 
     private void checkOperations() {
-        List<Operation.Target> targets =
-                operations().stream().map(word -> Operation.parse(word).target()).toList();
+        List<Operation.Target> targets = operations().stream()
+                .map(word -> Operation.parse(word).target())
+                .toList();
         if (targets.stream().anyMatch(target -> target != Operation.Target.STRINGS)) {
             subject.checkCollectionsAndScripts();
             Subject.require(overload == null, "--overload takes no collections or scripts");

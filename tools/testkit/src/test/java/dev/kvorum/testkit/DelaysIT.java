@@ -133,7 +133,8 @@ class DelaysIT {
     void aProcessWithTimedSyncsIsKilledWhenItsInputCloses() throws Exception {
         assumeTrue(SlowSyncs.isAvailable(), "this needs gcc");
         try (var syncs = new TimedSyncs(DELAY)) {
-            Process process = syncs.wrap(new ProcessBuilder(List.of("sleep", "100"))).start();
+            Process process =
+                    syncs.wrap(new ProcessBuilder(List.of("sleep", "100"))).start();
             process.getOutputStream().close();
 
             assertThat(process.waitFor()).as("the exit code of SIGKILL").isEqualTo(128 + 9);
