@@ -7,6 +7,7 @@ import dev.kvorum.core.node.outlier.OutlierEffect;
 import dev.kvorum.core.node.outlier.OutlierInput;
 import dev.kvorum.core.node.outlier.OutlierPacket;
 import dev.kvorum.core.node.outlier.Slowness;
+import dev.kvorum.sim.engine.Costs;
 import java.util.Objects;
 import java.util.TreeSet;
 
@@ -83,6 +84,7 @@ final class OutlierShell {
 
     private void send(OutlierEffect.Send send) {
         byte[] bytes = send.packet().encode();
+        world.costs().onSent(node.index(), Costs.Part.MEMBERSHIP, 1, bytes.length);
         Node to = world.nodes().get(world.indexOfHost(send.to().host()));
         Objects.requireNonNull(node.gossiper()).send(to, send.transport(), () -> {
             OutlierShell receiver = to.outliers();

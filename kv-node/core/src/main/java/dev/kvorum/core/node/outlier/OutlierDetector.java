@@ -104,7 +104,7 @@ public final class OutlierDetector implements Machine<OutlierInput, OutlierEffec
             case OutlierInput.Received received -> onReceived(nowMs, received, out);
             case OutlierInput.RingChanged(var ring, var rows, int featureLevel) -> {
                 hasFeature = featureLevel >= Feature.SLOW_NODES.level();
-                peers.onRing(ring, rows);
+                peers.onRing(ring, rows, featureLevel);
             }
         }
     }

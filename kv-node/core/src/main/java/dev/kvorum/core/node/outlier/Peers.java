@@ -1,17 +1,24 @@
 package dev.kvorum.core.node.outlier;
 
+import static dev.kvorum.core.node.outlier.OutlierPacket.NONE;
+
 import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.node.outlier.OutlierEffect.Send;
 import dev.kvorum.core.node.outlier.OutlierPacket.Fitness;
-import dev.kvorum.core.node.outlier.OutlierPacket.Kind;
+import dev.kvorum.core.node.outlier.OutlierPacket.Named;
 import dev.kvorum.core.node.outlier.OutlierPacket.Report;
+import dev.kvorum.core.node.outlier.OutlierPacket.Route;
+import dev.kvorum.core.node.outlier.OutlierPacket.Tag;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.change.Row;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -23,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Pings other nodes, and keeps what they report. A healthy node pings only a few neighbours, its panel, so the cost
- * does not grow with the cluster. One that may be slow pings all nodes.
+ * does not grow with the cluster. One that may be slow pings all nodes. Between two calm nodes that ping each other,
+ * the answer waits for the next ping, which halves the packets.
  */
 final class Peers {
 
@@ -51,6 +59,11 @@ final class Peers {
         private @Nullable Symptom cause;
         private long causeUntilMs;
 
+        /** Its ping that the next one of this node will answer. */
+        private long held = NONE;
+
+        private long heldSinceMs;
+
         private Peer(RingNode node) {
             this.node = node;
         }
@@ -76,21 +89,28 @@ final class Peers {
 
     private final NodeId self;
     private final TreeMap<NodeId, Peer> peers = new TreeMap<>();
+    private final Map<Route, Peer> senders = new HashMap<>();
     private List<Row> ownRows = List.of();
+    private boolean usesTags;
     private long ticks;
 
     Peers(NodeId self) {
         this.self = self;
     }
 
-    void onRing(Ring ring, List<Row> rows) {
+    void onRing(Ring ring, List<Row> rows, int featureLevel) {
+        usesTags = featureLevel >= Feature.QUIET_LINKS.level();
         ownRows = rows.stream().filter(row -> row.entry().isReplica(self)).toList();
         TreeSet<NodeId> neighbours = new TreeSet<>();
         ownRows.forEach(row -> neighbours.addAll(row.replicas()));
         peers.keySet().removeIf(id -> ring.node(id) == null);
+        senders.clear();
         for (RingNode node : ring.nodes()) {
             if (!node.id().equals(self)) {
-                peers.computeIfAbsent(node.id(), _ -> new Peer(node)).node = node;
+                Peer peer = peers.computeIfAbsent(node.id(), _ -> new Peer(node));
+                peer.node = node;
+                senders.put(new Named(node.id(), self), peer);
+                senders.put(Tag.of(node.id(), self), peer);
             }
         }
         List<Peer> inTurn = new ArrayList<>(peers.tailMap(self).values());
@@ -113,7 +133,7 @@ final class Peers {
                 peer.report = null;
                 peer.unanswered = 0;
             } else if (peer.isInPanel || isTurnOfAll || (peer.unanswered > 0 && peer.isHeard())) {
-                var ping = new OutlierPacket(Kind.PING, self, peer.node.id(), peer.pings.onSent(nowMs), own);
+                OutlierPacket ping = packet(nowMs, peer, peer.pings.onSent(nowMs), own);
                 out.accept(new Send(peer.node, Transport.UDP, ping));
                 peer.unanswered++;
                 if (isInDoubt && peer.unanswered % TCP_EVERY_PINGS == TCP_AFTER_PINGS) {
@@ -124,6 +144,7 @@ final class Peers {
                     peer.report = null;
                 }
             }
+            answerHeld(nowMs, peer, own, out);
             if (own.cause() != null || peer.cause != null) {
                 peer.pings.excuse();
             }
@@ -134,24 +155,52 @@ final class Peers {
     /** Returns false if the packet is not from a node of the ring, or not for this one. */
     boolean onReceived(long nowMs, OutlierInput.Received received, Report own, Consumer<? super OutlierEffect> out) {
         OutlierPacket packet = received.packet();
-        Peer peer = peers.get(packet.from());
-        if (peer == null || !packet.to().equals(self)) {
+        Peer peer = senders.get(packet.route());
+        if (peer == null) {
             return false;
         }
         peer.cause = packet.report().cause();
         peer.causeUntilMs = nowMs + CAUSE_KEPT_MS;
-        if (packet.kind() == Kind.PING) {
-            var answer = new OutlierPacket(Kind.ANSWER, self, packet.from(), packet.number(), own);
-            out.accept(new Send(peer.node, received.transport(), answer));
-        } else if (peer.pings.isKnown(packet.number())) {
+        boolean isDatagram = received.transport() == Transport.UDP;
+        if (peer.pings.isKnown(packet.answer())) {
             peer.report = packet.report();
             peer.heardMs = nowMs;
             peer.unanswered = 0;
-            if (received.transport() == Transport.UDP) {
-                peer.pings.onAnswer(nowMs, packet.number());
+            if (isDatagram) {
+                peer.pings.onAnswer(nowMs, packet.answer(), packet.heldMs());
+            }
+        }
+        if (packet.ping() != NONE) {
+            // An answer that overtook an earlier one would make that look lost.
+            answerHeld(nowMs, peer, own, out);
+            boolean areCalm = own.isCalm() && packet.report().isCalm();
+            if (usesTags && isDatagram && peer.isInPanel && areCalm) {
+                peer.held = packet.ping();
+                peer.heldSinceMs = nowMs;
+            } else {
+                var answer = new OutlierPacket(routeTo(peer), NONE, packet.ping(), 0, own);
+                out.accept(new Send(peer.node, received.transport(), answer));
             }
         }
         return true;
+    }
+
+    private void answerHeld(long nowMs, Peer peer, Report own, Consumer<? super OutlierEffect> out) {
+        if (peer.held != NONE) {
+            out.accept(new Send(peer.node, Transport.UDP, packet(nowMs, peer, NONE, own)));
+        }
+    }
+
+    /** Takes the held answer along, if there is one. */
+    private OutlierPacket packet(long nowMs, Peer peer, long ping, Report own) {
+        long answer = peer.held;
+        peer.held = NONE;
+        int heldMs = answer == NONE ? 0 : Math.clamp(nowMs - peer.heldSinceMs, 0, Integer.MAX_VALUE);
+        return new OutlierPacket(routeTo(peer), ping, answer, heldMs, own);
+    }
+
+    private Route routeTo(Peer peer) {
+        return usesTags ? Tag.of(self, peer.node.id()) : new Named(self, peer.node.id());
     }
 
     /** The figure of the best link, which no single bad peer can raise. */

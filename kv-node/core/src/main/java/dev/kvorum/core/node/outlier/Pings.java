@@ -28,9 +28,9 @@ final class Pings {
         return number > Math.max(0, sent - KEPT) && number <= sent;
     }
 
-    void onAnswer(long nowMs, long number) {
+    void onAnswer(long nowMs, long number, int heldMs) {
         if (!isAnswered(number)) {
-            long tripMs = nowMs - sentMs[(int) (number % KEPT)];
+            long tripMs = Math.max(0, nowMs - heldMs - sentMs[(int) (number % KEPT)]);
             sentMs[(int) (number % KEPT)] = ANSWERED;
             tripsMs[(int) (answers++ % tripsMs.length)] = tripMs;
             usualMs = Math.min(usualMs, tripMs);

@@ -8,6 +8,8 @@ import dev.kvorum.core.lane.ReplicationInput.Speed;
 import dev.kvorum.core.lane.ReplicationInput.SpeedChanged;
 import dev.kvorum.core.membership.packet.Transport;
 import dev.kvorum.core.node.outlier.OutlierEffect.Send;
+import dev.kvorum.core.node.outlier.OutlierPacket.Named;
+import dev.kvorum.core.node.outlier.OutlierPacket.Tag;
 import dev.kvorum.core.node.outlier.Slowness.Stage;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Fleet;
@@ -27,6 +29,8 @@ class OutlierDetectorTest {
     private static final List<RingNode> NODES = IntStream.range(0, 3)
             .mapToObj(i -> new RingNode(new NodeId(i, 7, i), "n" + i, "z" + i, 1, "h" + i, new Ports(1, 2, 3, 4, 5)))
             .toList();
+    private static final NodeId SELF = NODES.getFirst().id();
+    private static final NodeId PEER = NODES.get(1).id();
 
     private final OutlierDetector detector =
             new OutlierDetector(NODES.getFirst().id(), 0, OutlierDetector.FIRST_WAIT_MS);
@@ -85,7 +89,7 @@ class OutlierDetectorTest {
     @Test
     void onePauseOnePartitionAndASaturatedNetworkAreNoSlowness() {
         bytesPerMs = 50_000;
-        arrives = send -> send.packet().number() % 4 != 0;
+        arrives = send -> send.packet().ping() % 4 != 0;
         begin(Feature.KNOWN_LEVEL);
         arrives = _ -> true;
         pass(10_000);
@@ -173,6 +177,63 @@ class OutlierDetectorTest {
         assertThat(stages).isEmpty();
     }
 
+    @Test
+    void theAnswerToACalmPeerTravelsWithTheNextPing() {
+        begin(Feature.KNOWN_LEVEL);
+        nowMs += 30;
+        assertThat(answersTo(Tag.of(PEER, SELF), 7, HEALTHY)).isEmpty();
+        nowMs -= 30;
+        tick(0);
+        assertThat(answers()).singleElement().satisfies(packet -> {
+            assertThat(packet.ping()).isPositive();
+            assertThat(packet.answer()).isEqualTo(7);
+            assertThat(packet.heldMs()).isEqualTo(OutlierDetector.TICK_MS - 30);
+        });
+    }
+
+    @Test
+    void aPeerThatLosesPingsIsAnsweredAtOnceAndInOrder() {
+        begin(Feature.KNOWN_LEVEL);
+        answersTo(Tag.of(PEER, SELF), 7, HEALTHY);
+        assertThat(answersTo(Tag.of(PEER, SELF), 8, new Figures(1, 2, 2, 0, 200, 1_000)))
+                .extracting(OutlierPacket::answer)
+                .containsExactly(7L, 8L);
+    }
+
+    @Test
+    void anOlderReleaseIsAnsweredAtOnceAndByName() {
+        begin(Feature.QUIET_LINKS.level() - 1);
+        assertThat(answersTo(new Named(PEER, SELF), 7, HEALTHY)).singleElement().satisfies(packet -> {
+            assertThat(packet.route()).isEqualTo(new Named(SELF, PEER));
+            assertThat(packet.encode()).startsWith('O', 1);
+            assertThat(packet.answer()).isEqualTo(7);
+        });
+    }
+
+    @Test
+    void aPingForAnotherNodeIsNotAnswered() {
+        begin(Feature.KNOWN_LEVEL);
+        answersTo(Tag.of(PEER, NODES.getLast().id()), 7, HEALTHY);
+        answersTo(Tag.of(SELF, PEER), 7, HEALTHY);
+        tick(0);
+        assertThat(answers()).isEmpty();
+    }
+
+    private List<OutlierPacket> answersTo(OutlierPacket.Route route, long number, Figures figures) {
+        var report = new OutlierPacket.Report(figures, OutlierPacket.Fitness.WELL, null);
+        var ping = new OutlierPacket(route, number, OutlierPacket.NONE, 0, report);
+        step(new OutlierInput.Received(Transport.UDP, OutlierPacket.decode(ping.encode())));
+        return answers();
+    }
+
+    private List<OutlierPacket> answers() {
+        return effects.stream()
+                .filter(Send.class::isInstance)
+                .map(effect -> OutlierPacket.decode(((Send) effect).packet().encode()))
+                .filter(packet -> packet.answer() != OutlierPacket.NONE)
+                .toList();
+    }
+
     private void begin(int featureLevel) {
         AuthorityState first = Rules.found(
                 Fleet.document("test", 8, 3, NODES, List.of(NODES.getFirst().id())));
@@ -202,8 +263,8 @@ class OutlierDetectorTest {
             } else if (effect instanceof Send send && arrives.test(send)) {
                 OutlierPacket ping = send.packet();
                 var report = new OutlierPacket.Report(ofPeers, OutlierPacket.Fitness.WELL, null);
-                var answer =
-                        new OutlierPacket(OutlierPacket.Kind.ANSWER, ping.to(), ping.from(), ping.number(), report);
+                var back = Tag.of(send.to().id(), SELF);
+                var answer = new OutlierPacket(back, OutlierPacket.NONE, ping.ping(), 0, report);
                 nowMs += answerMs;
                 step(new OutlierInput.Received(send.transport(), OutlierPacket.decode(answer.encode())));
             }
