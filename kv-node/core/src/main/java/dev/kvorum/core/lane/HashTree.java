@@ -44,6 +44,16 @@ public final class HashTree {
         return hashOf(keyHash, former) ^ hashOf(keyHash, next);
     }
 
+    /** One hash of the ranges and their hashes. Unlike an XOR, it differs if the ranges do. */
+    public static long digestOf(List<SlotRange> ranges, List<Long> hashes) {
+        long digest = 0;
+        for (int i = 0; i < ranges.size(); i++) {
+            SlotRange range = ranges.get(i);
+            digest = mix(mix(digest + ((long) range.first() << Integer.SIZE) + range.end()) + hashes.get(i));
+        }
+        return digest;
+    }
+
     private static long mix(long number) {
         long product = number * ODD;
         return product ^ (product >>> 32);

@@ -11,6 +11,7 @@ import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.ReplicationMessage.TreeDigest;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
@@ -31,6 +32,8 @@ final class RepairCodec {
     private static final int FETCH_ANSWER = 18;
     private static final int COPY_HASH_REQUEST = 40;
     private static final int COPY_HASH_ANSWER = 41;
+    private static final int TREE_DIGEST = 42;
+    private static final int TREE_DIGEST_ANSWER = 43;
 
     /**
      * A fetch answer that also carries the sender's horizon. Older builds cannot decode it, but never get it, because
@@ -57,6 +60,10 @@ final class RepairCodec {
 
     static void write(Comparing message, WireWriter out) {
         switch (message) {
+            case TreeDigest(long id, long digest, boolean isAnswer) ->
+                out.putByte(isAnswer ? TREE_DIGEST_ANSWER : TREE_DIGEST)
+                        .putLong(id)
+                        .putLong(digest);
             case HashRequest(long id, List<SlotRange> ranges) ->
                 out.putByte(HASH_REQUEST).putLong(id).putList(ranges, range -> range.write(out));
             case HashAnswer(long id, List<Long> hashes) ->
@@ -96,6 +103,7 @@ final class RepairCodec {
                 End end = in.getEnum(End.values());
                 yield new PageAnswer(id, shard, readObjects(in), end);
             }
+            case TREE_DIGEST, TREE_DIGEST_ANSWER -> new TreeDigest(id, in.getLong(), kind == TREE_DIGEST_ANSWER);
             case HASH_REQUEST -> new HashRequest(id, in.getList(RANGE_BYTES, SlotRange::read));
             case HASH_ANSWER -> new HashAnswer(id, readHashes(in));
             case COPY_HASH_REQUEST -> new CopyHashRequest(id, in.getVar(), SlotRange.read(in));

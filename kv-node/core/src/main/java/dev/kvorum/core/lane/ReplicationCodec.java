@@ -43,8 +43,8 @@ public final class ReplicationCodec {
     private static final int READ_REPLICA = 5;
     private static final int READ_ANSWER = 6;
     private static final int REFUSED = 7;
-    // Message kinds 8, 9, 15 to 19, 40 and 41 are defined in RepairCodec, 20 to 25 and 110 in UpkeepCodec, 26 to 28 in
-    // AgreementCodec, 50 to 63 in LeaderCodec, and 100 in WatchCodec.
+    // Message kinds 8, 9, 15 to 19, 40 to 43 are defined in RepairCodec, 20 to 25, 44 and 110 in UpkeepCodec, 26 to 28
+    // in AgreementCodec, 50 to 63 in LeaderCodec, and 100 in WatchCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
     private static final int NOT_HOME = 12;

@@ -157,9 +157,6 @@ public sealed interface ReplicationEffect {
      */
     record Merged() implements ReplicationEffect {}
 
-    /** An input for every lane of this node. The lane's event loop passes it on, so the shell has nothing to do. */
-    record ToAllLanes(ReplicationInput.OfPeers input) implements ReplicationEffect {}
-
     /**
      * This node has finished copying a shard whose data it lacked, or deleting the data of a shard that it has left.
      * The shell reports this to the authority, which ignores it if the shard has changed since.

@@ -205,9 +205,6 @@ public sealed interface ReplicationInput {
      */
     record LinkClosed(NodeId node) implements OfPeers {}
 
-    /** A lane of this node has waited in vain for these nodes to answer its probes. */
-    record ProbesOverdue(List<NodeId> nodes) implements OfPeers {}
-
     /** This node has changed to another {@link Standing}. */
     record StandingChanged(Standing standing) implements ReplicationInput {}
 

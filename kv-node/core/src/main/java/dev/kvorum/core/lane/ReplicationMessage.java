@@ -280,6 +280,13 @@ public sealed interface ReplicationMessage {
      */
     sealed interface Upkeep extends ReplicationMessage {}
 
+    /**
+     * Says that a lane of the sender has had no tick for some time. Another lane sends it, so it is no sign of life.
+     *
+     * @param id the number of the stalled lane, which routes the message to the same lane of the receiver
+     */
+    record LaneStalled(long id, long forMs) implements Upkeep {}
+
     /** A message of pub/sub. It shares the link, but the shell hands it to the node's broker instead of a lane. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record ForBroker(byte[] encoded) implements Upkeep {
@@ -352,6 +359,9 @@ public sealed interface ReplicationMessage {
 
     /** The messages of anti-entropy. */
     sealed interface Comparing extends Upkeep {}
+
+    /** One hash of all shards of the lane that the sender shares with the receiver, which answers with its own. */
+    record TreeDigest(long id, long digest, boolean isAnswer) implements Comparing {}
 
     /** Asks another replica for its hashes of these ranges of slots. */
     record HashRequest(long id, List<SlotRange> ranges) implements Comparing {}

@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.lane.ReplicationMessage.HintKept;
 import dev.kvorum.core.lane.ReplicationMessage.HintsDropped;
 import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
+import dev.kvorum.core.lane.ReplicationMessage.LaneStalled;
 import dev.kvorum.core.lane.ReplicationMessage.SweepDone;
 import dev.kvorum.core.lane.ReplicationMessage.SweepStep;
 import dev.kvorum.core.lane.ReplicationMessage.Upkeep;
@@ -28,6 +29,7 @@ final class UpkeepCodec {
     private static final int SWEEP_DONE = 25;
     private static final int FOR_BROKER = 101;
     private static final int CACHE_NEWS = 110;
+    private static final int LANE_STALLED = 44;
 
     private UpkeepCodec() {}
 
@@ -37,6 +39,8 @@ final class UpkeepCodec {
             case WatchMessage watch -> WatchCodec.write(watch, out);
             case ReplicationMessage.ForBroker(byte[] encoded) ->
                 out.putByte(FOR_BROKER).putLong(message.id()).putBytes(encoded);
+            case LaneStalled(long id, long forMs) ->
+                out.putByte(LANE_STALLED).putLong(id).putVar(forMs);
             case CacheNews news -> {
                 out.putByte(CACHE_NEWS).putLong(news.id()).putVar(news.bucket());
                 out.putVar(news.bytes()).putVar(news.evictedKeys()).putList(news.usedKeys(), out::putInt);
@@ -79,6 +83,7 @@ final class UpkeepCodec {
             case CACHE_NEWS ->
                 new CacheNews(
                         id, (int) in.getVar(), in.getVar(), in.getVar(), in.getList(Integer.BYTES, WireReader::getInt));
+            case LANE_STALLED -> new LaneStalled(id, in.getVar());
             case FOR_BROKER -> new ReplicationMessage.ForBroker(in.getBytes());
             case WatchCodec.KIND -> WatchCodec.read(id, in);
             default -> RepairCodec.read(kind, id, in);

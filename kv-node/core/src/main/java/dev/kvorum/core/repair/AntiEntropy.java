@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.ReplicationInput.HashesRead;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
 import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
+import dev.kvorum.core.lane.ReplicationMessage.TreeDigest;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.ring.Feature;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps comparing this node's shards with their other replicas, and fetches the objects that this node lacks. Each lane
  * has one instance. Each round visits the other nodes in turn: a {@link Descent} compares hash trees to find the key
  * ranges that differ, and a {@link Fetch} gets their objects. Nothing is sent unasked, so a node that is far behind
- * catches up at its own pace.
+ * catches up at its own pace. A round leaves out the nodes whose {@link Digests} have just matched.
  *
  * <p>After a failure the round goes on with the next node. The next round finds the remaining differences.
  */
@@ -35,6 +36,7 @@ final class AntiEntropy {
     private final Lane lane;
 
     private final Rehashes rehashes;
+    private final Digests digests;
 
     /**
      * The nodes that the current round of anti-entropy has yet to visit, each with the shards that it shares with this
@@ -73,6 +75,7 @@ final class AntiEntropy {
         this.lane = lane;
 
         this.rehashes = rehashes;
+        this.digests = new Digests(here, this::onMatch);
     }
 
     RepairProgress.Comparing progress() {
@@ -85,6 +88,7 @@ final class AntiEntropy {
     }
 
     void onTick() {
+        digests.onTick();
         if (exchange == null) {
             beginNext();
             return;
@@ -175,6 +179,17 @@ final class AntiEntropy {
             }
         }
         differences.keySet().retainAll(round.keySet());
+        digests.onPlanned(round);
+        round.entrySet().removeIf(visit -> digests.haveMatched(visit.getKey(), visit.getValue()));
+    }
+
+    void onDigest(NodeId from, TreeDigest digest) {
+        digests.onDigest(from, digest);
+    }
+
+    private void onMatch(NodeId peer) {
+        comparisons++;
+        differences.remove(peer);
     }
 
     private void plan(int shard) {
@@ -211,6 +226,7 @@ final class AntiEntropy {
     }
 
     void onHashesRead(HashesRead read) {
+        digests.onHashesRead(read);
         if (exchange instanceof Descent descent && descent.awaits(read.id())) {
             descent.onOwnHashes(read.hashes());
             if (descent.isDone()) {

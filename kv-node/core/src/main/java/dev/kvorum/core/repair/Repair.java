@@ -14,6 +14,7 @@ import dev.kvorum.core.lane.ReplicationMessage.FetchAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.FetchRequest;
 import dev.kvorum.core.lane.ReplicationMessage.HashAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.HashRequest;
+import dev.kvorum.core.lane.ReplicationMessage.TreeDigest;
 import dev.kvorum.core.lane.StreamInput;
 import dev.kvorum.core.lane.state.Fetching;
 import dev.kvorum.core.lane.state.LaneState;
@@ -166,6 +167,7 @@ public final class Repair implements Fetching {
 
     public void onMessage(NodeId from, Comparing message) {
         switch (message) {
+            case TreeDigest digest -> antiEntropy.onDigest(from, digest);
             case HashRequest request -> answers.onHashRequest(from, request);
             case HashAnswer answer -> {
                 antiEntropy.onHashAnswer(answer);

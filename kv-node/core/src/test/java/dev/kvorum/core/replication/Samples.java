@@ -235,7 +235,9 @@ final class Samples {
         List<DeadKey> dead = page().stream()
                 .map(stored -> new DeadKey(stored.key(), stored.hash()))
                 .toList();
-        return switch (random.nextInt(6)) {
+        return switch (random.nextInt(8)) {
+            case 6 -> new ReplicationMessage.LaneStalled(id, epoch);
+            case 7 -> new ReplicationMessage.TreeDigest(id, random.nextLong(), random.nextBoolean());
             case 0 -> new KeepHint(id, node(), key(), object());
             case 1 -> new HintKept(id, node());
             case 2 -> new HandOver(new WriteReplica(id, epoch, key(), object(), Durability.FSYNC, 100));

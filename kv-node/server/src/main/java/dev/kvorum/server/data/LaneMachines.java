@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationConfig;
 import dev.kvorum.core.lane.ReplicationConfig.SlowStartLimits;
+import dev.kvorum.core.lane.state.Pulse;
 import dev.kvorum.core.node.lane.LaneMachine;
 import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.ring.NodeId;
@@ -51,8 +52,10 @@ public final class LaneMachines {
                 ReplicationConfig.standard().with(limits).with(slowStart).rememberingAtMost(keys);
         SplittableRandom seeds = new SplittableRandom(new SecureRandom().nextLong());
         List<LaneMachine> machines = new ArrayList<>();
+        var pulse = new Pulse(lanes.count());
         for (int lane = 0; lane < lanes.count(); lane++) {
             machines.add(new LaneMachine(self, config, new Lane(lane, lanes.count()), seeds.split()));
+            machines.getLast().share(pulse);
             machines.getLast().restore(horizons);
             machines.getLast().explanations().timeBy(() -> System.nanoTime() / 1_000);
         }

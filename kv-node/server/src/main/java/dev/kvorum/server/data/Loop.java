@@ -440,7 +440,6 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             }
             case ReplicationEffect.Reply _,
                     ReplicationEffect.Prolonged _,
-                    ReplicationEffect.ToAllLanes _,
                     ReplicationEffect.Request _,
                     ReplicationEffect.Overwritten _ -> {}
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);

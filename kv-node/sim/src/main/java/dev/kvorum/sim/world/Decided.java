@@ -31,6 +31,7 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
         var features = world.healing().featuresAt(number, world.schedule().nowMs());
         // These change no rule of the authority, so a run has them without raising its level that far.
         features.removeIf(feature -> !Healing.OF_LEADERS.contains(feature)
+                && feature != Feature.QUIET_LINKS
                 && feature != Feature.LARGE_VALUES
                 && feature != Feature.EXTENDED_COMMANDS
                 && feature != Feature.LISTING_ACROSS_SLOTS

@@ -92,7 +92,10 @@ public record Healing(
 
     public static Healing antiEntropyAlone(Dice dice) {
         return new Healing(
-                EnumSet.of(Feature.ANTI_ENTROPY, Feature.STREAMS), limits(0, dice), false, streamsFrom(dice));
+                EnumSet.of(Feature.ANTI_ENTROPY, Feature.STREAMS, Feature.QUIET_LINKS),
+                limits(0, dice),
+                false,
+                streamsFrom(dice));
     }
 
     /**

@@ -295,7 +295,7 @@ public final class Loop implements LaneLoop.Shell {
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
             case ReplicationEffect.LeaderAnswered(long id, var answer) -> answerAsker(id, answer);
             case ReplicationEffect.Store store -> store(store);
-            case ReplicationEffect.Prolonged _, ReplicationEffect.ToAllLanes _ -> {}
+            case ReplicationEffect.Prolonged _ -> {}
             case ReplicationEffect.Request(var _, ClientRequest request) ->
                 world.witness()
                         .onRequest(node, request.key().slot(), ((Operation.Participate) request.operation()).message());

@@ -3,6 +3,7 @@ package dev.kvorum.sim.world;
 import dev.kvorum.core.lane.Lane;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.lane.state.Pulse;
 import dev.kvorum.core.membership.Membership;
 import dev.kvorum.core.node.NodeEffect;
 import dev.kvorum.core.node.NodeInput;
@@ -338,8 +339,9 @@ public final class Node implements Victim {
         broker = new BrokerShell(this);
 
         var background = new BackgroundScheduler(BackgroundScheduler.DEFAULT_MIN_PER_MILLE);
+        var pulse = new Pulse(lanes.count());
         for (int number = 0; number < lanes.loops(); number++) {
-            loops.add(new Loop(this, number, lanes, this::machine, background));
+            loops.add(new Loop(this, number, lanes, lane -> machine(lane, pulse), background));
         }
         gossiper = new Gossiper(this, world, dice.splitSource());
         loops.forEach(Loop::begin);
@@ -384,10 +386,11 @@ public final class Node implements Victim {
         }
     }
 
-    private LaneMachine machine(int lane) {
+    private LaneMachine machine(int lane, Pulse pulse) {
         SplittableRandom luck =
                 has(ShellFlaw.ACTOR_SURVIVES_RESTART) ? new SplittableRandom(firstLuck + lane) : dice.splitSource();
         var machine = new LaneMachine(id(), world.replicationConfig(), new Lane(lane, lanes.count()), luck);
+        machine.share(pulse);
         machine.speakTo(broker());
         machine.runScriptsBy(_ -> ChainScript.SCRIPTS);
         machine.restore(disk.notes.restored());

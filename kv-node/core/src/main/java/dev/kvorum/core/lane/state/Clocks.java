@@ -79,6 +79,11 @@ public final class Clocks {
         return !isSure && !isConfirmed && nowMs < doubtsUntilMs;
     }
 
+    /** Whether the time is settled, so that rare reports of the peers' clocks are enough. */
+    boolean areCalm() {
+        return isSure && allAgree();
+    }
+
     void onRing(long nowMs, int nodes, Predicate<NodeId> contains) {
         isInRing = contains;
         ringNodes = nodes;

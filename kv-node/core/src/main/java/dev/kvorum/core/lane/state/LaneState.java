@@ -58,7 +58,7 @@ public final class LaneState implements ShardOutlook, Host {
     public Audience audience = Audience.NOBODY;
     public Evicting evicting = (_, _) -> Evicting.Verdict.PROCEED;
     public final Homes homes;
-    public final Links links = new Links(this);
+    public final Links links;
     public final Horizons horizons = new Horizons();
     /** The buckets whose expiries some client tracks by prefix, in a shard that this lane leads. */
     public final BitSet trackedExpiries = new BitSet();
@@ -95,6 +95,7 @@ public final class LaneState implements ShardOutlook, Host {
         this.self = self;
         this.config = config;
         this.lane = lane;
+        this.links = new Links(this, lane.lanes());
         this.homes = new Homes(self, lane);
         this.hashes = new SlotHashes(this, lane);
         this.throttle = new Throttle(config.repair().bytesPerSecond(), lane.lanes());

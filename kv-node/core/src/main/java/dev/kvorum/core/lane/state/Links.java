@@ -1,12 +1,12 @@
 package dev.kvorum.core.lane.state;
 
 import dev.kvorum.core.lane.Pace;
-import dev.kvorum.core.lane.ReplicationEffect;
-import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.ReplicationMessage.LaneStalled;
 import dev.kvorum.core.lane.ReplicationMessage.Probe;
 import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.Standing;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -25,9 +25,11 @@ import java.util.TreeSet;
  * <p>Membership takes seconds to suspect a node. This class notices a closed connection at once, and an unanswered
  * probe after {@link #SILENT_MS}. The only consequence is that requests go to other nodes.
  *
- * <p>A lane probes its neighbours, with which it shares a shard, in every round. In a large cluster most nodes are no
- * neighbours, so the lanes take turns to probe those. If one does not answer, the lane tells the others, which then
- * probe it too, and so find it silent as soon as a neighbour would.
+ * <p>A lane with clients probes its neighbours, with which it shares a shard, in every round. For other nodes, and for
+ * steady neighbours while it is idle, it relies on the {@link Pulse}: in each beat of 100 ms one lane has its turn to
+ * probe, and only on the node with the lower id. If nothing is heard, all lanes probe, and count the silence from when
+ * the missing probe was due. So they find a node silent as soon as they would with probes of their own. One event loop
+ * may stall while the others answer, so the other lanes of its node report that.
  */
 public final class Links {
 
@@ -51,12 +53,26 @@ public final class Links {
     /** A peer that has not reached a probe after this long is still busy with the messages before it. */
     private static final int BEHIND_MS = 100;
 
+    /** A beat and the delay of a tick. A peer that was not heard, or a lane that has not ticked, is then overdue. */
+    private static final int OVERDUE_MS = PROBE_EVERY_MS + 50;
+
+    /** However long a peer is overdue, it has the rest of {@link #SILENT_MS} to answer this lane's own probe. */
+    private static final int MAX_BACKDATING_MS = 200;
+
     private static final class Peer {
         boolean open;
         boolean silent;
 
         /** Whether the lane has depended on this node since the last probe, and so probes it in the next round. */
         boolean isWatched;
+
+        /** Whether the lane relies on the pulse, and does not probe this node in every round. */
+        boolean takesTurns;
+
+        long heardMs = Pulse.NEVER;
+
+        /** When its last probe reached this lane. */
+        long probedMs = Pulse.NEVER;
 
         Standing standing = Standing.STARTING;
         Pace pace = Pace.WARMING_UP;
@@ -79,13 +95,21 @@ public final class Links {
     private long lastProbeMs = Long.MIN_VALUE / 2;
     private long lastTickMs = Long.MIN_VALUE / 2;
     private long nextTurnMs = Long.MIN_VALUE;
-    private boolean hadTurn;
+    private long beat = Long.MIN_VALUE;
+    private long resumedMs;
+    private boolean hasTurn;
+    private Pulse pulse;
     private long nextSilenceMs = Long.MIN_VALUE;
     private int ticksSinceProbe = PROBE_EVERY_TICKS;
     private Pace toldPace = Pace.WARMING_UP;
 
-    Links(LaneState here) {
+    Links(LaneState here, int lanes) {
         this.here = here;
+        this.pulse = new Pulse(lanes);
+    }
+
+    public void share(Pulse ofNode) {
+        pulse = ofNode;
     }
 
     public void onAlive(SortedSet<NodeId> members) {
@@ -120,6 +144,7 @@ public final class Links {
 
     public void onHeard(NodeId node) {
         Peer peer = peer(node);
+        peer.heardMs = here.nowMs();
         peer.waitingSinceMs = -1;
         if (peer.silent) {
             peer.silent = false;
@@ -128,6 +153,8 @@ public final class Links {
     }
 
     public void onProbe(NodeId from, Probe probe) {
+        pulse.onHeard(from, here.nowMs());
+        peer(from).probedMs = here.nowMs();
         here.clocks.onProbe(from, here.nowMs(), probe.wallMs());
         become(from, probe.standing(), probe.pace());
         here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), here.clocks.answerMs(here.nowMs())));
@@ -150,6 +177,7 @@ public final class Links {
     }
 
     public void onProbeAnswer(NodeId from, ProbeAnswer answer) {
+        pulse.onHeard(from, here.nowMs());
         if (answer.id() >= peer(from).timedId) {
             peer(from).timedSinceMs = -1;
         }
@@ -168,36 +196,110 @@ public final class Links {
 
     public void onTick() {
         long nowMs = here.nowMs();
-        if (nowMs - lastTickMs > OWN_PAUSE_MS) {
+        long sinceTickMs = nowMs - lastTickMs;
+        if (sinceTickMs > OWN_PAUSE_MS) {
+            resumedMs = nowMs;
             peers.values().forEach(peer -> peer.waitingSinceMs = -1);
         }
         lastTickMs = nowMs;
+        pulse.onTick(here.lane.number(), nowMs);
+        hasTurn = takeTurn(nowMs);
+        if (beat != Math.floorDiv(nowMs, PROBE_EVERY_MS)) {
+            beat = Math.floorDiv(nowMs, PROBE_EVERY_MS);
+            probeInTurn(nowMs);
+            // After a late tick, the other lanes of this event loop would seem stalled.
+            if (sinceTickMs < OVERDUE_MS && mayNeighboursTakeTurns()) {
+                reportStalledLanes(nowMs);
+            }
+        }
         int gapMs = ++ticksSinceProbe >= PROBE_EVERY_TICKS ? PROBE_EVERY_MS : MAX_PROBE_GAP_MS;
         if (nowMs - lastProbeMs >= gapMs) {
             ticksSinceProbe = 0;
             lastProbeMs = nowMs;
-            probeRound(nowMs);
+            probeRound();
         }
         if (nowMs >= nextSilenceMs) {
             findSilent(nowMs);
         }
     }
 
-    private void probeRound(long nowMs) {
-        boolean hasTurn = takeTurn(nowMs);
-        List<NodeId> overdue = new ArrayList<>(0);
+    /** Whether the lane's turn has begun with this tick. What it sends now shares a frame with its probes. */
+    public boolean hasTurn() {
+        return hasTurn;
+    }
+
+    private void probeRound() {
         peers.forEach((node, peer) -> {
-            boolean isAwaited = peer.waitingSinceMs >= 0 || peer.silent;
-            if (peer.open && isAwaited && hadTurn) {
-                overdue.add(node);
-            }
-            if (peer.open && (hasTurn || isAwaited || peer.isWatched || isNeighbour(node))) {
+            // The probe of a turn is not awaited before the next beat.
+            boolean isAwaited = peer.waitingSinceMs >= 0 && here.nowMs() - peer.waitingSinceMs >= PROBE_EVERY_MS;
+            if (peer.open && (!peer.takesTurns || isAwaited || peer.silent || peer.isWatched)) {
                 probe(node, peer);
             }
         });
-        hadTurn = hasTurn;
-        if (!overdue.isEmpty() && here.lane.lanes() > 1) {
-            here.emit(new ReplicationEffect.ToAllLanes(new ReplicationInput.ProbesOverdue(overdue)));
+    }
+
+    private void probeInTurn(long nowMs) {
+        boolean areClocksCalm = here.clocks.areCalm();
+        boolean isIdle = mayNeighboursTakeTurns() && !here.throttle.hasClients(nowMs);
+        peers.forEach((node, peer) -> {
+            // Only answers tell that a disk is full, and which time a node goes by.
+            boolean isCalm = areClocksCalm && peer.standing == Standing.VOTING && peer.pace.isSteady();
+            boolean tookTurns = peer.takesTurns;
+            peer.takesTurns = !isNeighbour(node) || (isIdle && isCalm);
+            if (!peer.open || !(tookTurns || peer.takesTurns)) {
+                return;
+            }
+            long lastMs = Math.max(pulse.heardMs(node), peer.heardMs);
+            boolean isOverdue = peer.waitingSinceMs < 0 && nowMs - lastMs >= OVERDUE_MS;
+            if (!peer.takesTurns || isOverdue || (hasTurn && !(isCalm && leavesTurnTo(node, peer)))) {
+                probe(node, peer);
+            }
+            backdate(peer, lastMs);
+        });
+    }
+
+    /** Older releases report no stalled lanes. */
+    private boolean mayNeighboursTakeTurns() {
+        return here.hasRing() && here.has(Feature.QUIET_LINKS);
+    }
+
+    private boolean leavesTurnTo(NodeId node, Peer peer) {
+        return node.compareTo(here.self) < 0
+                && here.nowMs() - peer.probedMs <= (here.lane.lanes() + 1L) * PROBE_EVERY_MS;
+    }
+
+    /** Counts the wait for an answer as if the probe had left a round after the peer's last sign of life. */
+    private void backdate(Peer peer, long lastMs) {
+        if (peer.waitingSinceMs >= 0 && !peer.silent) {
+            long earliestMs = Math.max(resumedMs, here.nowMs() - MAX_BACKDATING_MS);
+            peer.waitingSinceMs = Math.min(peer.waitingSinceMs, Math.max(lastMs + PROBE_EVERY_MS, earliestMs));
+            nextSilenceMs = Math.min(nextSilenceMs, peer.waitingSinceMs + SILENT_MS);
+        }
+    }
+
+    /** Each lane reports those that follow it, up to the next one that ticks. */
+    private void reportStalledLanes(long nowMs) {
+        for (int ahead = 1; ahead < here.lane.lanes(); ahead++) {
+            int lane = (here.lane.number() + ahead) % here.lane.lanes();
+            long stalledMs = pulse.sinceTickMs(lane, nowMs);
+            if (stalledMs < OVERDUE_MS) {
+                return;
+            }
+            peers.forEach((node, peer) -> {
+                if (peer.open) {
+                    here.send(node, new LaneStalled(lane, stalledMs));
+                }
+            });
+        }
+    }
+
+    public void onStalled(NodeId from, LaneStalled report) {
+        Peer peer = peer(from);
+        // With probes in every round, the last answer would on average be half a round older than the stall.
+        long lastMs = Math.max(here.nowMs() - report.forMs() - PROBE_EVERY_MS / 2, peer.heardMs);
+        if (peer.open && peer.takesTurns && !peer.silent && here.nowMs() - lastMs >= OVERDUE_MS) {
+            probe(from, peer);
+            backdate(peer, lastMs);
         }
     }
 
@@ -209,18 +311,6 @@ public final class Links {
         long next = Math.floorDiv(nowMs, PROBE_EVERY_MS) + 1;
         nextTurnMs = (next + Math.floorMod(here.lane.number() - next, here.lane.lanes())) * PROBE_EVERY_MS;
         return true;
-    }
-
-    /** Called when a lane of this node has waited a round for these nodes to answer its probes. */
-    public void onOverdue(List<NodeId> nodes) {
-        for (NodeId node : nodes) {
-            Peer peer = peer(node);
-            if (peer.open && peer.waitingSinceMs < 0 && !isNeighbour(node)) {
-                peer.waitingSinceMs = Math.max(0, here.nowMs() - PROBE_EVERY_MS);
-                nextSilenceMs = Math.min(nextSilenceMs, peer.waitingSinceMs + SILENT_MS);
-                probe(node, peer);
-            }
-        }
     }
 
     private boolean isNeighbour(NodeId node) {

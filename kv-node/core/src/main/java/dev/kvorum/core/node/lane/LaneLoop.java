@@ -310,24 +310,12 @@ public final class LaneLoop {
             lastOfLanes--;
             ofLanes.put(lastOfLanes, id);
             submit(lastOfLanes, request);
-        } else if (effect instanceof ReplicationEffect.ToAllLanes(ReplicationInput input)) {
-            tellAllLanes(input);
         } else if (effect instanceof ReplicationEffect.Prolonged(long tag, int moreMs)) {
             if (Math.floorMod(tag, MAX_LOOPS) == number) {
                 prolong(Math.floorDiv(tag, MAX_LOOPS), moreMs);
             } else {
                 shell.hand(
                         Math.floorMod(tag, MAX_LOOPS), new LoopInput.Prolonged(Math.floorDiv(tag, MAX_LOOPS), moreMs));
-            }
-        }
-    }
-
-    private void tellAllLanes(ReplicationInput input) {
-        for (int loop = 0; loop < Math.min(lanes.loops(), lanes.count()); loop++) {
-            if (loop == number) {
-                take(nowMs, input);
-            } else {
-                shell.hand(loop, new LoopInput.ForLane(input, nowMs));
             }
         }
     }

@@ -76,6 +76,7 @@ import dev.kvorum.core.lane.state.LocalObjects.Look;
 import dev.kvorum.core.lane.state.LocalObjects.Merge;
 import dev.kvorum.core.lane.state.LocalObjects.Modification;
 import dev.kvorum.core.lane.state.LocalObjects.Sweeper;
+import dev.kvorum.core.lane.state.Pulse;
 import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.lane.state.Settling;
 import dev.kvorum.core.lane.state.Table;
@@ -204,6 +205,11 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     /** Sets who hears of the lane's messages and changes. Must be called before the first {@link #step}. */
     public void speakTo(Audience audience) {
         here.audience = audience;
+    }
+
+    /** Sets what the lane shares with the others of its node. Must be called before the first {@link #step}. */
+    public void share(Pulse pulse) {
+        links.share(pulse);
     }
 
     /** Sets who decides when programs run. Must be called before the first {@link #step}. */
@@ -444,7 +450,6 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     private void onPeersChanged(ReplicationInput.OfPeers change) {
         switch (change) {
             case MembersChanged(SortedSet<NodeId> alive) -> links.onAlive(alive);
-            case ReplicationInput.ProbesOverdue(List<NodeId> nodes) -> links.onOverdue(nodes);
             case LinkOpened(NodeId node) -> claims.onLinkOpened(node);
             case LinkClosed(NodeId node) -> claims.onLinkClosed(node);
         }
@@ -520,7 +525,9 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     private final class MessageRouting {
 
         void onMessage(NodeId from, ReplicationMessage message) {
-            links.onHeard(from);
+            if (!(message instanceof ReplicationMessage.LaneStalled)) {
+                links.onHeard(from);
+            }
             if (message instanceof Agreeing
                     || message instanceof WriteReplica
                     || message instanceof ReadReplica
@@ -594,6 +601,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
                 case Sweeping sweeping -> removal.onMessage(from, sweeping);
                 case WatchMessage watch -> watching.onMessage(from, watch);
                 case ReplicationMessage.ForBroker _ -> {}
+                case ReplicationMessage.LaneStalled report -> links.onStalled(from, report);
                 case ReplicationMessage.CacheNews news -> eviction.onNews(from, news);
                 case KeepHint hint -> hints.onKeepHint(from, hint);
                 case HintKept kept -> {
