@@ -75,7 +75,8 @@ public sealed interface ClientReply {
      *
      * @param notices only at the home: they are neither forwarded nor kept in a receipt
      * @param revision the highest timestamp of the keys that the command has read or written
-     * @param uses empty unless the call {@linkplain Operation.Call#reportsUses asks for them}
+     * @param uses empty unless the call {@linkplain Operation.Call#reportsUses asks for them}, or they tell its
+     *     {@link UndeclaredKeys}
      */
     record Answered(Answer answer, List<Notice> notices, long revision, Achieved achieved, List<KeyUse> uses)
             implements ClientReply {

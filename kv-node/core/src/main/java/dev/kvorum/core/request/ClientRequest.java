@@ -5,7 +5,8 @@ import dev.kvorum.core.version.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One operation, as a client asked for it. The key of a program is its first key.
+ * One operation, as a client asked for it. The key of a program is its first key, until it is
+ * {@linkplain #routedTo routed} to another.
  *
  * @param context the version that the client has seen of this key; null when it sent none
  * @param contextHlc the highest timestamp that the client has seen with that context, 0 without one
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param explain whether the client wants to know how the request was carried out
  * @param connection tells apart the connections whose programs share a home's time; 0 if it is not known
  * @param replyBytes the largest reply for which the client's node has room ({@link ReplyLimit}); 0 for any
+ * @param formerKey the key that a request with an id had before it was routed to another; otherwise null
  */
 public record ClientRequest(
         Key key,
@@ -26,7 +28,8 @@ public record ClientRequest(
         boolean explain,
         int connection,
         Use use,
-        long replyBytes) {
+        long replyBytes,
+        @Nullable Key formerKey) {
 
     /** What a connection has made the request for. */
     public enum Use {
@@ -39,7 +42,7 @@ public record ClientRequest(
 
     public ClientRequest(
             Key key, Operation operation, Levels levels, @Nullable Version context, long contextHlc, int timeoutMs) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0, Use.PLAIN, 0);
+        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0, Use.PLAIN, 0, null);
     }
 
     public ClientRequest(
@@ -52,22 +55,37 @@ public record ClientRequest(
             @Nullable RequestId id,
             boolean explain,
             int connection) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, Use.PLAIN, 0);
+        this(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, Use.PLAIN, 0, null);
+    }
+
+    /** The same request for the leader of another key to coordinate. Its receipt stays where it was (rule T20). */
+    public ClientRequest routedTo(Key other) {
+        if (other.equals(key)) {
+            return this;
+        }
+        Key former = id == null ? null : keyOfReceipt();
+        return new ClientRequest(
+                other, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes, former);
+    }
+
+    /** The key that all attempts with this id have in common, wherever each was routed. */
+    public Key keyOfReceipt() {
+        return formerKey == null ? key : formerKey;
     }
 
     public ClientRequest withOperation(Operation other) {
         return new ClientRequest(
-                key, other, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes);
+                key, other, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes, formerKey);
     }
 
     public ClientRequest withId(@Nullable RequestId given) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection, use, replyBytes);
+                key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection, use, replyBytes, formerKey);
     }
 
     public ClientRequest from(int sender) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender, use, replyBytes);
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender, use, replyBytes, formerKey);
     }
 
     /**
@@ -88,7 +106,7 @@ public record ClientRequest(
 
     private ClientRequest withUse(Use other) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, other, replyBytes);
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, other, replyBytes, formerKey);
     }
 
     public boolean isTry() {
@@ -105,7 +123,7 @@ public record ClientRequest(
 
     public ClientRequest withReplyBytes(long bytes) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, bytes);
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, bytes, formerKey);
     }
 
     /** The form that nodes read below feature level 18. */
@@ -115,13 +133,13 @@ public record ClientRequest(
 
     public ClientRequest explained() {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, true, connection, use, replyBytes);
+                key, operation, levels, context, contextHlc, timeoutMs, id, true, connection, use, replyBytes, formerKey);
     }
 
     /** A copy of this request with {@code leftMs} as its remaining timeout. */
     public ClientRequest withTimeoutMs(int leftMs) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, leftMs, id, explain, connection, use, replyBytes);
+                key, operation, levels, context, contextHlc, leftMs, id, explain, connection, use, replyBytes, formerKey);
     }
 
     /** Whether this is a read whose reply depends only on its key and levels, and so can serve other such reads. */

@@ -39,6 +39,7 @@ public final class RequestCodec {
     private static final int CONNECTION = 0x7D;
     private static final int JOINED = 0x7C;
     private static final int REPLY_BYTES = 0x7B;
+    private static final int FORMER_KEY = 0x75;
 
     private static final int VALUE = 1;
     private static final int WRITTEN = 2;
@@ -79,16 +80,20 @@ public final class RequestCodec {
         if (request.replyBytes() != 0) {
             out.putByte(REPLY_BYTES).putVar(request.replyBytes());
         }
+        Key formerKey = request.formerKey();
+        if (formerKey != null) {
+            formerKey.write(out.putByte(FORMER_KEY));
+        }
         writeOperation(request.operation(), RESULT_ONLY, out);
     }
 
     /**
      * A hash of what the request does. It leaves out what may differ in a retry: levels, timeout, the context, the
-     * user's rights, and what {@code WATCH} saw.
+     * user's rights, what {@code WATCH} saw, and the key to which it was routed.
      */
     public static long fingerprint(ClientRequest request) {
         WireWriter out = new WireWriter();
-        request.key().write(out);
+        request.keyOfReceipt().write(out);
         Operation essence = essence(request.operation());
         if (essence instanceof Operation.Program program
                 && SharedTexts.repeatedBytes(program.steps()) <= MAX_HASHED_REPEATS_BYTES) {
@@ -175,9 +180,11 @@ public final class RequestCodec {
         tag = tag == JOINED ? in.getByte() : tag;
         long replyBytes = tag == REPLY_BYTES ? in.getVar() : 0;
         tag = tag == REPLY_BYTES ? in.getByte() : tag;
+        Key formerKey = tag == FORMER_KEY ? Key.read(in) : null;
+        tag = tag == FORMER_KEY ? in.getByte() : tag;
         Operation operation = tag == PROGRAM ? readProgram(in) : readOperation(tag, in);
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes);
+                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes, formerKey);
     }
 
     private static Operation.Program readProgram(WireReader in) {

@@ -76,6 +76,7 @@ public final class CommitChecker {
     private final Map<AttemptId, Attempt> attempts = new HashMap<>();
     private final Map<Question, Asked> questions = new HashMap<>();
     private final Map<Key, List<KvObject>> preparedObjects = new HashMap<>();
+    private final Set<Key> lockedInOwnSlot = new HashSet<>();
 
     CommitChecker(World world, ToLongFunction<Key> excusedUntilUs) {
         this.world = world;
@@ -93,6 +94,7 @@ public final class CommitChecker {
         switch (message) {
             case TransactionMessage.Lock _, TransactionMessage.ListKeys _, TransactionMessage.WritePages _ -> {
                 require(!attempt.isAborted, id, "T11: %s resumes after its abort");
+                message.keys().stream().filter(key -> key.slot() == id.slot()).forEach(lockedInOwnSlot::add);
                 attempt.lockingUs.add(world.schedule().nowUs());
             }
             case TransactionMessage.Prepare prepare -> onPrepare(attempt, prepare);
@@ -228,6 +230,11 @@ public final class CommitChecker {
     /** Whether any coordinator has sent such an object of the key to a participant. */
     boolean wasPrepared(Key key, Predicate<KvObject> test) {
         return preparedObjects.getOrDefault(key, List.of()).reversed().stream().anyMatch(test);
+    }
+
+    /** Whether the key was locked by an attempt that its own slot has coordinated. */
+    boolean wasCoordinatedBy(Key key) {
+        return lockedInOwnSlot.contains(key);
     }
 
     boolean hasRecords() {

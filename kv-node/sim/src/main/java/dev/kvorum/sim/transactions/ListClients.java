@@ -8,6 +8,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.course.Patience;
@@ -23,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -199,15 +202,21 @@ final class ListClients {
             return;
         }
         request.onAnswered(LeaderRequests.answers(reply), nowUs());
+        Set<Integer> withoutIntent = new TreeSet<>();
         for (String name : request.hasCommitted() ? request.appends : List.<String>of()) {
             Key key = requests.key(name);
             Predicate<KvObject> hasAppend = object -> ListRequest.list(object).contains(request.number);
             run.histories.onAcknowledged(key, hasAppend);
-            Violation.unless(
-                    key.slot() == requests.key(request.firstKey()).slot() || run.commits.wasPrepared(key, hasAppend),
-                    "T5: %s has changed %s without an intent",
-                    request,
-                    name);
+            if (!run.commits.wasPrepared(key, hasAppend)) {
+                withoutIntent.add(key.slot());
+                boolean mayBeOwn = key.slot() == requests.key(request.firstKey()).slot()
+                        || (world.healing().has(Feature.COMMON_KEYS) && run.commits.wasCoordinatedBy(key));
+                Violation.unless(
+                        mayBeOwn && withoutIntent.size() == 1,
+                        "T5: %s has changed %s without an intent",
+                        request,
+                        name);
+            }
         }
     }
 

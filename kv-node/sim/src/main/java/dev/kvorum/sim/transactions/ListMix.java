@@ -36,12 +36,13 @@ final class ListMix {
         }
     }
 
-    /** In some runs the same key mostly comes first, so that convoys form. */
+    /** In some runs the same key mostly comes first or second, so that convoys form. */
     List<String> shuffled(List<String> keys) {
         List<String> order = new ArrayList<>(keys);
         for (int at = dice.chance(hotPerMille) ? 1 : 0; at < order.size(); at++) {
             Collections.swap(order, at, dice.between(at, order.size() - 1));
         }
+        Collections.swap(order, 0, dice.below(2));
         return order;
     }
 

@@ -35,6 +35,7 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
                 && feature != Feature.EXTENDED_COMMANDS
                 && feature != Feature.LISTING_ACROSS_SLOTS
                 && feature != Feature.PAGE_COPIES
+                && feature != Feature.COMMON_KEYS
                 && feature != Feature.CLEARING
                 && !state.features().contains(feature));
         return new ReplicationInput.RingChanged(

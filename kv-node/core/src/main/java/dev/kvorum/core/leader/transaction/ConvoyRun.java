@@ -24,11 +24,14 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.DiskUse;
 import dev.kvorum.core.request.Growth;
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.UndeclaredKeys;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -83,6 +86,11 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     private final long memoryBytes;
     private final boolean findsExpired;
     private volatile int current;
+
+    /** The keys that the present member names, if its reply is to tell the {@link #undeclared} ones; otherwise null. */
+    private @Nullable Collection<Key> named;
+
+    private final Set<Key> undeclared = new LinkedHashSet<>(0);
 
     ConvoyRun(Leadership leadership, List<LeaderRequest> jobs, Allowance allowance, LockedKeys keys) {
         super(leadership.here, jobs.getFirst().key());
@@ -187,6 +195,10 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     }
 
     private Programs.Run runOne(Member member, Host host) {
+        Operation operation = member.request.operation();
+        boolean tells = has(Feature.COMMON_KEYS) && !operation.onlyReads() && UndeclaredKeys.scriptIn(operation) != null;
+        named = tells ? Programs.named(member.request.key(), operation) : null;
+        undeclared.clear();
         try {
             return Programs.run(member.request, this::load, member.times, host, member.effort);
         } catch (RuntimeException failure) {
@@ -201,8 +213,9 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
                     own.use() == DiskUse.CONSUMES && !has(Feature.CONSUMER_ALLOWANCE) ? Growth.GROWS : growth.plus(own);
         }
         List<Notice> expired = findsExpired ? ExpiryEvents.of(done, this::known, member.times.revision()) : List.of();
-        results.add(new Result(done.reply(), expired));
-        resultBytes += done.reply().heapBytes();
+        ClientReply reply = UndeclaredKeys.addTo(member.request, done.reply(), undeclared);
+        results.add(new Result(reply, expired));
+        resultBytes += reply.heapBytes();
         done.changed().forEach((key, object) -> {
             KvObject former = changes.put(key, object);
             resultBytes += object.aboutBytes() - (former == null ? 0L : former.aboutBytes());
@@ -215,6 +228,9 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     }
 
     private @Nullable KvObject load(Key key) {
+        if (named != null && undeclared.size() < UndeclaredKeys.MAX_KEYS && UndeclaredKeys.isWorthTelling(key, named)) {
+            undeclared.add(key);
+        }
         KvObject object = known(key);
         boolean isPage = Orphans.pageOf(key) != null;
         if (object != null && isPage) {

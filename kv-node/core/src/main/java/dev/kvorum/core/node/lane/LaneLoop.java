@@ -81,6 +81,7 @@ public final class LaneLoop {
     private final LoopRequests elsewhere = new LoopRequests();
     private final SharedReads reads;
     private final ReplyRoom room;
+    private final CommonKeys commonKeys = new CommonKeys();
 
     /** The tags of the requests from other loops that have room for their replies. */
     private final Set<Long> withRoom = new HashSet<>();
@@ -108,7 +109,7 @@ public final class LaneLoop {
         this.lanes = lanes;
         this.shell = shell;
         this.reads = new SharedReads(this::submit, shell);
-        this.room = new ReplyRoom(this::submit, shell, lanes.loops());
+        this.room = new ReplyRoom(this::submit, shell, lanes.loops(), commonKeys::onReply);
         this.byLane = new @Nullable LaneMachine[lanes.count()];
         for (int lane = 0; lane < lanes.count(); lane++) {
             if (lanes.loopOf(lane) == number) {
@@ -144,7 +145,7 @@ public final class LaneLoop {
                 waitedMs == 0 ? request : request.withTimeoutMs((int) Math.max(0, request.timeoutMs() - waitedMs));
         nowMs = now;
         if (ReplyLimit.appliesTo(left.operation())) {
-            room.ask(now, requestId, left);
+            room.ask(now, requestId, commonKeys.route(left));
         } else {
             reads.ask(now, requestId, left);
         }
@@ -233,6 +234,7 @@ public final class LaneLoop {
             room.onTick(nowMs);
         } else if (input instanceof RingChanged change) {
             ring = change.ring();
+            commonKeys.onRingChanged(change);
         }
         route(input);
     }

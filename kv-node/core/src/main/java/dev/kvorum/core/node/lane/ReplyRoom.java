@@ -9,6 +9,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.ReplyLimit;
 import java.util.ArrayDeque;
+import java.util.function.BiConsumer;
 
 /**
  * Keeps memory for the replies to the writes that arrive at one event loop. Each write names the size of reply for
@@ -45,15 +46,18 @@ final class ReplyRoom {
     private final SharedReads.Submitter lanes;
     private final LaneLoop.Shell shell;
     private final int loops;
+    private final BiConsumer<ClientRequest, ClientReply> answered;
     private final LongMap<Write> sent = new LongMap<>();
     private final ArrayDeque<Write> waiting = new ArrayDeque<>();
     private NodeMemory memory = NodeMemory.UNLIMITED;
     private long lentBytes;
 
-    ReplyRoom(SharedReads.Submitter lanes, LaneLoop.Shell shell, int loops) {
+    /** @param answered is told each write with the reply of its last try */
+    ReplyRoom(SharedReads.Submitter lanes, LaneLoop.Shell shell, int loops, BiConsumer<ClientRequest, ClientReply> answered) {
         this.lanes = lanes;
         this.shell = shell;
         this.loops = loops;
+        this.answered = answered;
     }
 
     void limitTo(NodeMemory shared) {
@@ -103,6 +107,7 @@ final class ReplyRoom {
         } else {
             // Below feature level 18, another node's home is not told of the room.
             boolean isTooMuch = memory.isOverdrawn() && ReplyLimit.bytesOf(reply) > write.roomBytes;
+            answered.accept(write.request, reply);
             shell.answer(requestId, isTooMuch ? DROPPED : reply);
         }
         if (write.reservedBytes > 0) {

@@ -168,7 +168,7 @@ class LaneLoopTest {
     @Test
     void writeWhoseFirstTryTookMostOfALongTimeoutGetsItsSecond() {
         List<ClientRequest> tries = new ArrayList<>();
-        var room = new ReplyRoom((_, request) -> tries.add(request), shell, 1);
+        var room = new ReplyRoom((_, request) -> tries.add(request), shell, 1, (_, _) -> {});
         room.ask(0, 1, INCREMENT.withTimeoutMs(10_000));
         room.onReply(8_500, 1, new ClientReply.Failed(ErrorCode.OVERLOADED, Outcome.NOT_APPLIED, "", 0, null, 1 << 20));
         assertThat(tries).hasSize(2);

@@ -272,7 +272,7 @@ public final class Transaction {
         }
         List<Step> ofPart = ((Operation.Program) asked.operation()).steps();
         var program = new Operation.Program(ofPart, List.copyOf(watched.values()), Operation.Program.OnUnmet.GO_ON);
-        responder.shell.submit(asked.withOperation(program).from(0), sink);
+        responder.shell.submit(asked.withOperation(program), sink);
     }
 
     private Reply shaped(ClientReply answer) {
