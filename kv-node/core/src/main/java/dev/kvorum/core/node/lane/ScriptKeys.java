@@ -2,7 +2,9 @@ package dev.kvorum.core.node.lane;
 
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.UndeclaredKeys;
@@ -52,7 +54,10 @@ final class ScriptKeys {
     }
 
     void onReply(ClientRequest request, ClientReply reply) {
-        boolean mayTeach = reply.failure() == null && (!points.isEmpty() || UndeclaredKeys.areIn(reply));
+        // Calls that no longer need a key must not stay with it while its shard is away. Overload says nothing.
+        Failed failed = reply.failure();
+        boolean counts = failed == null || failed.code() == ErrorCode.QUORUM_UNAVAILABLE || failed.code() == ErrorCode.POSSIBLE_LOSS;
+        boolean mayTeach = counts && (!points.isEmpty() || UndeclaredKeys.areIn(reply));
         Operation.Call call = mayTeach ? UndeclaredKeys.scriptIn(request.operation()) : null;
         if (call == null) {
             return;
