@@ -1,6 +1,7 @@
 package dev.kvorum.sim.transactions;
 
 import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.leader.journal.JournalRecords;
@@ -40,6 +41,8 @@ public final class CommitChecker {
 
     private record Question(int sender, long id) {}
 
+    private record Ticket(long session, long id) {}
+
     private record Asked(int slot, TransactionMessage message, long us) {}
 
     /** What the decided journals show of one slot. */
@@ -76,6 +79,7 @@ public final class CommitChecker {
     private final Map<AttemptId, Attempt> attempts = new HashMap<>();
     private final Map<Question, Asked> questions = new HashMap<>();
     private final Map<Key, List<KvObject>> preparedObjects = new HashMap<>();
+    private final Map<Ticket, Integer> routedSlots = new HashMap<>();
     private final Set<Key> lockedInOwnSlot = new HashSet<>();
 
     CommitChecker(World world, ToLongFunction<Key> excusedUntilUs) {
@@ -130,6 +134,12 @@ public final class CommitChecker {
                             world.schedule().nowUs()));
         } else if (message instanceof ReplicationMessage.Forwarded(long id, ClientReply.Participated reply, var _)) {
             onAnswer(Objects.requireNonNull(questions.get(new Question(to, id))), reply.answer());
+        } else if (message instanceof ReplicationMessage.Forward write && world.isCrossSlot()) {
+            routedSlots.put(new Ticket(write.session(), write.id()), write.request().key().slot());
+        } else if (message instanceof LeaderMessage.Inquiry inquiry) {
+            int routed = routedSlots.getOrDefault(new Ticket(inquiry.session(), inquiry.id()), inquiry.slot());
+            Violation.unless(
+                    inquiry.slot() == routed, "T20: %s asks about a write that went to slot %d", inquiry, routed);
         }
     }
 
