@@ -153,7 +153,9 @@ public final class Programs {
     /** Null if the request leaves no receipt. */
     public static @Nullable Key receiptKey(ClientRequest request) {
         RequestId id = request.id();
-        return id == null || request.operation().isRead() ? null : request.keyOfReceipt().hidden(id.identity());
+        return id == null || request.operation().isRead()
+                ? null
+                : request.keyOfReceipt().hidden(id.identity());
     }
 
     /**

@@ -65,7 +65,18 @@ public record ClientRequest(
         }
         Key former = id == null ? null : keyOfReceipt();
         return new ClientRequest(
-                other, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes, former);
+                other,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                id,
+                explain,
+                connection,
+                use,
+                replyBytes,
+                former);
     }
 
     /** The key that all attempts with this id have in common, wherever each was routed. */
@@ -75,17 +86,50 @@ public record ClientRequest(
 
     public ClientRequest withOperation(Operation other) {
         return new ClientRequest(
-                key, other, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes, formerKey);
+                key,
+                other,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                id,
+                explain,
+                connection,
+                use,
+                replyBytes,
+                formerKey);
     }
 
     public ClientRequest withId(@Nullable RequestId given) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, given, explain, connection, use, replyBytes, formerKey);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                given,
+                explain,
+                connection,
+                use,
+                replyBytes,
+                formerKey);
     }
 
     public ClientRequest from(int sender) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, sender, use, replyBytes, formerKey);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                id,
+                explain,
+                sender,
+                use,
+                replyBytes,
+                formerKey);
     }
 
     /**
@@ -106,7 +150,18 @@ public record ClientRequest(
 
     private ClientRequest withUse(Use other) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, other, replyBytes, formerKey);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                id,
+                explain,
+                connection,
+                other,
+                replyBytes,
+                formerKey);
     }
 
     public boolean isTry() {
@@ -133,13 +188,35 @@ public record ClientRequest(
 
     public ClientRequest explained() {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, true, connection, use, replyBytes, formerKey);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                id,
+                true,
+                connection,
+                use,
+                replyBytes,
+                formerKey);
     }
 
     /** A copy of this request with {@code leftMs} as its remaining timeout. */
     public ClientRequest withTimeoutMs(int leftMs) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, leftMs, id, explain, connection, use, replyBytes, formerKey);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                leftMs,
+                id,
+                explain,
+                connection,
+                use,
+                replyBytes,
+                formerKey);
     }
 
     /** Whether this is a read whose reply depends only on its key and levels, and so can serve other such reads. */

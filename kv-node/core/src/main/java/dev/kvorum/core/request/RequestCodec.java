@@ -184,7 +184,18 @@ public final class RequestCodec {
         tag = tag == FORMER_KEY ? in.getByte() : tag;
         Operation operation = tag == PROGRAM ? readProgram(in) : readOperation(tag, in);
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, replyBytes, formerKey);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                id,
+                explain,
+                connection,
+                use,
+                replyBytes,
+                formerKey);
     }
 
     private static Operation.Program readProgram(WireReader in) {

@@ -45,7 +45,8 @@ class RoutedTransactionsTest {
     @Test
     void writesThatAreRoutedToOneKeyShareTheirCommits() {
         List<Long> all = IntStream.range(0, 40)
-                .mapToObj(n -> nodes.submit(2, request("MSET n" + n + " 1 total 1").routedTo(TOTAL)))
+                .mapToObj(n ->
+                        nodes.submit(2, request("MSET n" + n + " 1 total 1").routedTo(TOTAL)))
                 .toList();
         assertThat(all.stream().map(nodes::answerTo)).containsOnly(Answer.OK);
         assertThat(nodes.leaders(0).transactionCounts().convoys()).isEqualTo(2);

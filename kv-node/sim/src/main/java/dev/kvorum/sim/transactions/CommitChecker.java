@@ -135,7 +135,9 @@ public final class CommitChecker {
         } else if (message instanceof ReplicationMessage.Forwarded(long id, ClientReply.Participated reply, var _)) {
             onAnswer(Objects.requireNonNull(questions.get(new Question(to, id))), reply.answer());
         } else if (message instanceof ReplicationMessage.Forward write && world.isCrossSlot()) {
-            routedSlots.put(new Ticket(write.session(), write.id()), write.request().key().slot());
+            routedSlots.put(
+                    new Ticket(write.session(), write.id()),
+                    write.request().key().slot());
         } else if (message instanceof LeaderMessage.Inquiry inquiry) {
             int routed = routedSlots.getOrDefault(new Ticket(inquiry.session(), inquiry.id()), inquiry.slot());
             Violation.unless(

@@ -209,8 +209,9 @@ final class ListClients {
             run.histories.onAcknowledged(key, hasAppend);
             if (!run.commits.wasPrepared(key, hasAppend)) {
                 withoutIntent.add(key.slot());
-                boolean mayBeOwn = key.slot() == requests.key(request.firstKey()).slot()
-                        || (world.healing().has(Feature.COMMON_KEYS) && run.commits.wasCoordinatedBy(key));
+                boolean mayBeOwn =
+                        key.slot() == requests.key(request.firstKey()).slot()
+                                || (world.healing().has(Feature.COMMON_KEYS) && run.commits.wasCoordinatedBy(key));
                 Violation.unless(
                         mayBeOwn && withoutIntent.size() == 1,
                         "T5: %s has changed %s without an intent",

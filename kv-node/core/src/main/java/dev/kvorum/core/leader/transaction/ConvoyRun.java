@@ -196,7 +196,8 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
 
     private Programs.Run runOne(Member member, Host host) {
         Operation operation = member.request.operation();
-        boolean tells = has(Feature.COMMON_KEYS) && !operation.onlyReads() && UndeclaredKeys.scriptIn(operation) != null;
+        boolean tells =
+                has(Feature.COMMON_KEYS) && !operation.onlyReads() && UndeclaredKeys.scriptIn(operation) != null;
         named = tells ? Programs.named(member.request.key(), operation) : null;
         undeclared.clear();
         try {

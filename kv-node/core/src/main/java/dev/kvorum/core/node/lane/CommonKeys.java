@@ -52,7 +52,8 @@ final class CommonKeys {
             return write;
         }
         // A single command runs in the database of its request's key. A name has the same slot in all of them.
-        return write.routedTo(write.operation() instanceof Operation.Call ? common.inDatabase(first.database()) : common);
+        return write.routedTo(
+                write.operation() instanceof Operation.Call ? common.inDatabase(first.database()) : common);
     }
 
     void onReply(ClientRequest write, ClientReply reply) {

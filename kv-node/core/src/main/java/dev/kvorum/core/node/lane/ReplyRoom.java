@@ -53,7 +53,11 @@ final class ReplyRoom {
     private long lentBytes;
 
     /** @param answered is told each write with the reply of its last try */
-    ReplyRoom(SharedReads.Submitter lanes, LaneLoop.Shell shell, int loops, BiConsumer<ClientRequest, ClientReply> answered) {
+    ReplyRoom(
+            SharedReads.Submitter lanes,
+            LaneLoop.Shell shell,
+            int loops,
+            BiConsumer<ClientRequest, ClientReply> answered) {
         this.lanes = lanes;
         this.shell = shell;
         this.loops = loops;

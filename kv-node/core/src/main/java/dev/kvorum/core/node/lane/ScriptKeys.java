@@ -56,7 +56,9 @@ final class ScriptKeys {
     void onReply(ClientRequest request, ClientReply reply) {
         // Calls that no longer need a key must not stay with it while its shard is away. Overload says nothing.
         Failed failed = reply.failure();
-        boolean counts = failed == null || failed.code() == ErrorCode.QUORUM_UNAVAILABLE || failed.code() == ErrorCode.POSSIBLE_LOSS;
+        boolean counts = failed == null
+                || failed.code() == ErrorCode.QUORUM_UNAVAILABLE
+                || failed.code() == ErrorCode.POSSIBLE_LOSS;
         boolean mayTeach = counts && (!points.isEmpty() || UndeclaredKeys.areIn(reply));
         Operation.Call call = mayTeach ? UndeclaredKeys.scriptIn(request.operation()) : null;
         if (call == null) {
@@ -102,7 +104,9 @@ final class ScriptKeys {
                 ? shared.withSha().get(1)
                 : call.words().get(1);
         // The request's key may be of another database once it is routed.
-        int bucket = call.keys().isEmpty() ? request.key().baseBucket() : call.keys().getFirst().bucket();
+        int bucket = call.keys().isEmpty()
+                ? request.key().baseBucket()
+                : call.keys().getFirst().bucket();
         return new Script(bucket, Arrays.hashCode(name));
     }
 }
