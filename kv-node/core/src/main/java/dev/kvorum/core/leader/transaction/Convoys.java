@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The requests across slots that one leader coordinates. Writes that were routed to the same key would only wait for
- * each other's locks, so they queue here, and those that have waited go together as one {@link Convoy}. So do reads that
- * name no key, because they mostly list keys, which takes a request to every shard.
+ * each other's locks, so they queue here, and those that have waited go together as one {@link Convoy}. So do reads
+ * that name no key, because they mostly list keys, which takes a request to every shard.
  */
 final class Convoys {
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The pages that the last convoys of a lane have used, by the keys of their requests. The next convoy of a busy queue asks for
+ * The pages that the last convoys of a lane have used, by the convoys' keys. The next convoy of a busy queue asks for
  * them along with its keys. Otherwise each level of a tree would cost another run of all its scripts.
  */
 final class RecentPages {
