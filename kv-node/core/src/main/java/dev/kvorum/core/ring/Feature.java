@@ -105,6 +105,8 @@ public enum Feature {
 
     /** A link carries the text of a script or library once, and from then on its number. */
     TEXTS_OF_LINKS(21),
+    /** A write across slots goes to the leader of its most common key, which need not be its first. */
+    COMMON_KEYS(21),
     /** Idle lanes take turns to probe, replicas compare digests of their trees, and pings carry answers. */
     QUIET_LINKS(21),
     /** A leader's publication or commit names an object, which the replica takes from its own copy of the journal. */
