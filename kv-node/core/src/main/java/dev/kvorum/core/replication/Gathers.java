@@ -14,6 +14,7 @@ import dev.kvorum.core.lane.state.LocalObjects;
 import dev.kvorum.core.lane.state.LocalObjects.Look;
 import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Timers;
+import dev.kvorum.core.lane.state.UnansweredReads;
 import dev.kvorum.core.replication.Gather.Answer;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
@@ -21,7 +22,6 @@ import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +44,6 @@ final class Gathers {
     private final LocalObjects objects;
     private final Listener listener;
     private final LongMap<Gather> gathers = new LongMap<>();
-    private final TreeMap<NodeId, Integer> outstanding = new TreeMap<>();
 
     Gathers(LaneState here, LocalObjects objects, Listener listener) {
         this.here = here;
@@ -132,16 +131,15 @@ final class Gathers {
         if (gather == null || !gather.asked.remove(from)) {
             return;
         }
-        lessOutstanding(from);
         ShardEntry entry = here.entry(gather.shard);
         if (answer.epoch() > entry.epoch()) {
             // The replica has a newer ring, in which it may not hold this shard any more, so its answer does not count.
             // The read starts again when this node gets that ring.
             gather.asked.add(from);
-            moreOutstanding(from);
             here.emit(new ReplicationEffect.RingBehind(from, gather.shard, answer.epoch()));
             return;
         }
+        lessOutstanding(from);
         take(gather, new Answer(from, answer.digest(), answer.object(), scope));
     }
 
@@ -278,13 +276,13 @@ final class Gathers {
 
     private void ask(Gather gather, NodeId node) {
         gather.asked.add(node);
-        moreOutstanding(node);
         if (node.equals(here.self)) {
             here.explanations.of(gather.owner.origin).awaitOwn();
             objects.look(new Look.ForGather(gather.id, gather.key));
             return;
         }
         send(gather, node, wanted(gather));
+        here.unansweredReads.onAsked(node);
     }
 
     private void send(Gather gather, NodeId node, Detail detail) {
@@ -304,8 +302,8 @@ final class Gathers {
 
     /**
      * The best replica that was not asked yet. In order, prefers this node, nodes that answer probes, steady nodes,
-     * those that {@linkplain Pace#takes take} the shard, and nodes in this node's zone. Among equals, takes the one
-     * with the fewest unanswered reads from this node.
+     * those that {@linkplain Pace#takes take} the shard, and nodes in this node's zone. Among equals,
+     * {@link UnansweredReads} decides.
      */
     private @Nullable NodeId nextCandidate(Gather gather) {
         List<NodeId> voters = voters(gather.shard);
@@ -361,7 +359,7 @@ final class Gathers {
         if (oneNear != here.table().zone(other).equals(own)) {
             return oneNear;
         }
-        return outstanding(one) < outstanding(other);
+        return here.unansweredReads.prefers(one, other);
     }
 
     /**
@@ -392,22 +390,10 @@ final class Gathers {
         return candidates;
     }
 
-    private int outstanding(NodeId node) {
-        return outstanding.getOrDefault(node, 0);
-    }
-
-    private void moreOutstanding(NodeId node) {
-        addOutstanding(node, 1);
-    }
-
-    private void lessOutstanding(NodeId node) {
-        addOutstanding(node, -1);
-    }
-
     /** This node's own reads are not counted, because it is preferred whatever their number. */
-    private void addOutstanding(NodeId node, int reads) {
+    private void lessOutstanding(NodeId node) {
         if (!node.equals(here.self)) {
-            outstanding.merge(node, reads, Integer::sum);
+            here.unansweredReads.onEnded(node);
         }
     }
 }

@@ -160,7 +160,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         this.thread = new OwnThread(node::onBug);
         this.stalls = new Stalls(number);
         this.ticks = new Ticks(Clock.nowMs(), sample -> node.background().onClients(sample));
-        this.outbox = new Outbox(context, this::syncedCommit, budget.peers());
+        this.outbox = new Outbox(context, this::syncedCommit, budget.peers(), this::onFlushed);
         this.budget = budget;
         this.handed = new HandedInputs(budget.work());
         for (Event event : Event.values()) {
@@ -577,6 +577,13 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             adopted = rows;
             store().adopt(founded.buckets());
             step(rows);
+        }
+    }
+
+    private void onFlushed() {
+        LaneLoop begun = data;
+        if (begun != null) {
+            begun.onFlushed();
         }
     }
 

@@ -46,6 +46,7 @@ public final class Outbox {
     private final Context context;
     private final LongSupplier syncedCommit;
     private final Allowance allowance;
+    private final Runnable flushed;
     private final Map<NodeId, Waiting> peers = new HashMap<>();
     private final List<Waiting> toFlush = new ArrayList<>();
     private final ArrayDeque<Runnable> lastSenders = new ArrayDeque<>();
@@ -59,8 +60,10 @@ public final class Outbox {
      * @param syncedCommit returns this node's synced commit number. Every frame carries it, so that other nodes notice
      *     if this node later restarts from an old copy of its volume
      * @param allowance what the unsent frames of all event loops may take together
+     * @param flushed called when the frames of a turn have left
      */
-    public Outbox(Context context, LongSupplier syncedCommit, Allowance allowance) {
+    public Outbox(Context context, LongSupplier syncedCommit, Allowance allowance, Runnable flushed) {
+        this.flushed = flushed;
         this.allowance = allowance;
         this.context = context;
         this.syncedCommit = syncedCommit;
@@ -169,6 +172,7 @@ public final class Outbox {
             }
         }
         toFlush.clear();
+        flushed.run();
     }
 
     /** The size of all frames so far. Other threads may see a slightly old value. */

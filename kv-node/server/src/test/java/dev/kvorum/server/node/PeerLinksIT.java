@@ -57,7 +57,7 @@ class PeerLinksIT {
     private ServerSocket peer;
     private final Context context = vertx.getOrCreateContext();
     private final Allowance allowance = new Allowance(4 << 20);
-    private final Outbox outbox = new Outbox(context, () -> 0, allowance);
+    private final Outbox outbox = new Outbox(context, () -> 0, allowance, () -> {});
     private final PeerLinks links =
             new PeerLinks(new Addresses(), new PeerTls(Keyring.open(Map.of())), SILENCE, List.of(new Notes()));
 

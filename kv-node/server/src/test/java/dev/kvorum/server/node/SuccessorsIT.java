@@ -108,7 +108,7 @@ class SuccessorsIT {
         Counter(Context context, List<Counter> loops) {
             this.context = context;
             this.loops = loops;
-            this.outbox = new Outbox(context, () -> 0, new Allowance(4 << 20));
+            this.outbox = new Outbox(context, () -> 0, new Allowance(4 << 20), () -> {});
         }
 
         @Override

@@ -466,6 +466,7 @@ public final class Loop implements LaneLoop.Shell {
             node.links().send(peer, frames[peer].finish(node.nowMs(), node.wallMs(), commit));
         }
         unsent.clear();
+        data.onFlushed();
     }
 
     void receive(NodeId from, FrameReader reader) {

@@ -55,6 +55,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final Deferrals deferrals = new Deferrals(this::nextId);
     public final Clocks clocks = new Clocks();
     public final Charges charges = new Charges();
+    public UnansweredReads unansweredReads = new UnansweredReads();
     public Audience audience = Audience.NOBODY;
     public Evicting evicting = (_, _) -> Evicting.Verdict.PROCEED;
     public final Homes homes;

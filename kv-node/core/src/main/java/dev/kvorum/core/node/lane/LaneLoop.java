@@ -20,6 +20,7 @@ import dev.kvorum.core.lane.ReplicationInput.Tick;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamInput;
+import dev.kvorum.core.lane.state.UnansweredReads;
 import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -80,6 +81,7 @@ public final class LaneLoop {
     private final List<LaneMachine> own = new ArrayList<>();
     private final LoopRequests elsewhere = new LoopRequests();
     private final SharedReads reads;
+    private final UnansweredReads unansweredReads = new UnansweredReads();
     private final ReplyRoom room;
 
     /** The tags of the requests from other loops that have room for their replies. */
@@ -113,6 +115,7 @@ public final class LaneLoop {
         for (int lane = 0; lane < lanes.count(); lane++) {
             if (lanes.loopOf(lane) == number) {
                 LaneMachine machine = machines.apply(lane);
+                machine.here.unansweredReads = unansweredReads;
                 byLane[lane] = machine;
                 own.add(machine);
             }
@@ -158,6 +161,11 @@ public final class LaneLoop {
     /** How many writes wait for that memory. Can be called from any thread, which may see a slightly old value. */
     public int waitingWrites() {
         return room.waiting();
+    }
+
+    /** Called when the frames with the lanes' messages have left. */
+    public void onFlushed() {
+        unansweredReads.onFlushed();
     }
 
     private void submit(long requestId, ClientRequest request) {
@@ -304,7 +312,9 @@ public final class LaneLoop {
 
     private void onEffect(ReplicationEffect effect) {
         shell.perform(effect);
-        if (effect instanceof ReplicationEffect.Reply(long tag, ClientReply reply)) {
+        if (effect instanceof ReplicationEffect.Send send) {
+            unansweredReads.onSend(send.to());
+        } else if (effect instanceof ReplicationEffect.Reply(long tag, ClientReply reply)) {
             answer(tag, reply);
         } else if (effect instanceof ReplicationEffect.Request(long id, ClientRequest request)) {
             lastOfLanes--;
