@@ -57,8 +57,19 @@ class SubcommandsTest {
 
     @Test
     void aRowOfALargerClusterGivesItsRatioAndTheShareOfAllQuotasThatItUsed() {
-        assertThat(ScaleOut.line(6, 200, row(18_000, 9_000), row(10_000, 6_000)))
-                .isEqualToNormalizingWhitespace("6 leader put 1800 1.80 5.0 75% 0 0");
+        var three = new ScaleOut.Result(ScaleOut.Kind.LEADER_PUT, 3, 2, row(20_000, 12_000));
+        var six = new ScaleOut.Result(ScaleOut.Kind.LEADER_PUT, 6, 1, row(18_000, 9_000));
+
+        assertThat(three.line(200, three))
+                .isEqualToNormalizingWhitespace("3 leader put plain 1000 1.00 5.0 600.0 100% 0 0");
+        assertThat(six.line(200, three))
+                .isEqualToNormalizingWhitespace("6 leader put plain 1800 1.80 5.0 500.0 75% 0 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 3", "6, 1", "9, 1"})
+    void aSmallerClusterRunsAsOftenAsItFitsIntoTheLargest(int size, int copies) {
+        assertThat(((ScaleOut) parse("scale 3,6,9 --rows get,client-get")).copies(size)).isEqualTo(copies);
     }
 
     private static Row row(int requests, long serverCpuMs) {

@@ -84,6 +84,11 @@ public final class KvorumCluster implements Servers {
         return start(shape, "127.8.0.", KvorumCluster::foundMixed);
     }
 
+    /** Like {@link #startMixed(Shape)}, but each copy has addresses of its own, so that all can run at once. */
+    public static KvorumCluster startMixed(Shape shape, int copy) {
+        return start(shape, "127.8." + (10 + copy) + ".", KvorumCluster::foundMixed);
+    }
+
     /** Starts a cluster on other addresses than {@link #start(Shape)}, so that both can run at the same time. */
     public static KvorumCluster startSecond(Shape shape) {
         return start(shape, "127.8.4.", cluster -> cluster.foundIn("quorum"));
