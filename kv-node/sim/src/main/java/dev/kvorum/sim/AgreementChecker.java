@@ -1,6 +1,5 @@
 package dev.kvorum.sim;
 
-import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
@@ -10,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
+import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Violation;

@@ -1,12 +1,12 @@
 package dev.kvorum.core.explain;
 
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
 import dev.kvorum.core.lane.LeaderMessage.Confirmed;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
 import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
-import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage;

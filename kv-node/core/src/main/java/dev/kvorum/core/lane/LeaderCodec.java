@@ -72,7 +72,8 @@ final class LeaderCodec {
                 begin(durability == Durability.DEFERRED ? DEFERRED_PROPOSE_PART : PROPOSE_PART, id, shard, out)
                         .putBytes(part.changes());
             case ProposeByReference propose -> writeByReference(propose, out);
-            case LeaderMessage.SyncDeferred(long id) -> out.putByte(SYNC_DEFERRED).putLong(id);
+            case LeaderMessage.SyncDeferred(long id) ->
+                out.putByte(SYNC_DEFERRED).putLong(id);
             case Lagging(long id, int shard, Term term) -> term.write(begin(LAGGING, id, shard, out));
             case LeaderMessage.Prolonged(long id, int totalMs) ->
                 out.putByte(PROLONGED).putLong(id).putVar(totalMs);
@@ -140,7 +141,8 @@ final class LeaderCodec {
     private static void writePropose(Propose propose, WireWriter out) {
         Journal journal = propose.journal();
         if (propose.durability() == Durability.DEFERRED) {
-            byte[] bytes = journal.writeRest(journal.write(new WireWriter(journal.sizeBytes()))).toBytes();
+            byte[] bytes = journal.writeRest(journal.write(new WireWriter(journal.sizeBytes())))
+                    .toBytes();
             begin(DEFERRED_PROPOSE, propose.id(), propose.shard(), out).putBytes(bytes);
         } else {
             int kind = kindFor(journal, PROPOSE, PROPOSE_WITH_SENDERS, PROPOSE_WITH_PATCHES);

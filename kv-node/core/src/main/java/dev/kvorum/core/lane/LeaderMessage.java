@@ -39,7 +39,6 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
             this(id, shard, part, Durability.FSYNC);
         }
 
-
         @Override
         public long valueBytes() {
             return part.changes().length;

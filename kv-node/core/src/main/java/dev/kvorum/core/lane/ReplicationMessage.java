@@ -200,7 +200,8 @@ public sealed interface ReplicationMessage {
      */
     record WriteByReference(HashedWrite hashed, long digest) implements Agreeing {
         public static WriteByReference of(HashedWrite whole) {
-            return new WriteByReference(whole.with(KvObject.ABSENT), whole.write().object().digest());
+            return new WriteByReference(
+                    whole.with(KvObject.ABSENT), whole.write().object().digest());
         }
 
         @Override

@@ -98,9 +98,8 @@ class PublicationsTest {
 
     @Test
     void aReplicaThatHasMissedTheIntentGetsTheWholeJournal() {
-        nodes.lost = sent -> sent.to() == 2
-                && sent.message().valueBytes() > 10_000
-                && nodes.count(LeaderMessage.Lagging.class) == 0;
+        nodes.lost = sent ->
+                sent.to() == 2 && sent.message().valueBytes() > 10_000 && nodes.count(LeaderMessage.Lagging.class) == 0;
         atOnce(nodes.submit(0, "MSET b 1 a " + "x".repeat(10_000)));
         nodes.run(50);
 
@@ -167,7 +166,8 @@ class PublicationsTest {
 
         int shard = ThreeLanes.ring(SHARDED, 1, 0).ring().shardOf(A.slot());
         Leading.Closing[] closing = new Leading.Closing[1];
-        nodes.beforeLoad = () -> closing[0] = Objects.requireNonNull(nodes.leaders(0).publisher(shard)).close(1_000);
+        nodes.beforeLoad = () -> closing[0] =
+                Objects.requireNonNull(nodes.leaders(0).publisher(shard)).close(1_000);
         atOnce(nodes.submit(0, "STRLEN {a}other"));
 
         assertThat(closing[0].isDrained()).isTrue();

@@ -34,7 +34,10 @@ public record CommitReferences(PartialRound rest, List<Committed> objects) {
         List<Committed> named = new ArrayList<>();
         for (StoredObject stored : changes.objects()) {
             if (isInIntent.test(stored.key())) {
-                named.add(new Committed(stored.key(), stored.object().highestHlc(), stored.object().digest()));
+                named.add(new Committed(
+                        stored.key(),
+                        stored.object().highestHlc(),
+                        stored.object().digest()));
             } else {
                 rest.add(stored);
             }

@@ -1,7 +1,6 @@
 package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.lane.Journal;
-import dev.kvorum.core.lane.LeaderMessage.ProposeByReference;
 import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.LeaderMessage.Accepted;
 import dev.kvorum.core.lane.LeaderMessage.Confirm;
@@ -11,6 +10,7 @@ import dev.kvorum.core.lane.LeaderMessage.Outbid;
 import dev.kvorum.core.lane.LeaderMessage.Prepare;
 import dev.kvorum.core.lane.LeaderMessage.Promised;
 import dev.kvorum.core.lane.LeaderMessage.Propose;
+import dev.kvorum.core.lane.LeaderMessage.ProposeByReference;
 import dev.kvorum.core.lane.LeaderMessage.ProposePart;
 import dev.kvorum.core.lane.LeaderMessage.ShardTerm;
 import dev.kvorum.core.lane.LeaderMessage.Started;
@@ -24,8 +24,8 @@ import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Replica;
-import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.change.Row;

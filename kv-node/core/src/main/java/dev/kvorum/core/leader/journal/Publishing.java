@@ -2,10 +2,10 @@ package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
-import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.state.AfterStore;
 import dev.kvorum.core.lane.state.LaneState;
