@@ -97,7 +97,9 @@ final class ScaleOut implements Callable<Integer> {
     @Option(names = "--keys", description = "values in each of three buckets")
     private int keys = 20_000;
 
-    @Option(names = "--warm-up", description = "seconds of load without a quota, multiplied by the number of running nodes")
+    @Option(
+            names = "--warm-up",
+            description = "seconds of load without a quota, multiplied by the number of running nodes")
     private int warmUp = 24;
 
     @Option(names = "--settle", description = "seconds per row before recording")

@@ -69,7 +69,8 @@ class SubcommandsTest {
     @ParameterizedTest
     @CsvSource({"3, 3", "6, 1", "9, 1"})
     void aSmallerClusterRunsAsOftenAsItFitsIntoTheLargest(int size, int copies) {
-        assertThat(((ScaleOut) parse("scale 3,6,9 --rows get,client-get")).copies(size)).isEqualTo(copies);
+        assertThat(((ScaleOut) parse("scale 3,6,9 --rows get,client-get")).copies(size))
+                .isEqualTo(copies);
     }
 
     private static Row row(int requests, long serverCpuMs) {

@@ -53,7 +53,10 @@ class ReplicaChoiceTest implements LaneLoop.Shell {
 
         List<Send> turn = read(20);
 
-        assertThat(turn).hasSize(20).extracting(Send::to).containsOnly(turn.getFirst().to());
+        assertThat(turn)
+                .hasSize(20)
+                .extracting(Send::to)
+                .containsOnly(turn.getFirst().to());
         assertThat(turn)
                 .extracting(send -> ((ReadReplica) send.message()).detail())
                 .containsOnly(Detail.DIGEST);
