@@ -235,7 +235,7 @@ public final class ShardJournal {
     }
 
     /**
-     * Puts an object of an accepted offer into the next round, and returns that round.
+     * Puts an object of an accepted offer, or of an intent that commits, into the next round, and returns that round.
      *
      * @param former the object that it replaces, if the key is not held
      */
@@ -243,14 +243,12 @@ public final class ShardJournal {
         return keys.change(stored, former);
     }
 
-    /** The same for an object of an intent, which must be deleted in the same round. */
-    public long commit(StoredObject stored) {
-        long round = change(stored, KvObject.ABSENT);
-        if (stored.object().valueBytes() > rounds.room.repeatedBytes()
+    /** Follows the {@link #change} to an object of an intent, which must be deleted in the same round (rule 32). */
+    public void onCommitted(Key key, KvObject object) {
+        if (object.valueBytes() > rounds.room.repeatedBytes()
                 && here.table().has(Feature.PUBLICATION_BY_REFERENCE)) {
-            rounds.onCommitted(stored.key());
+            rounds.onCommitted(key);
         }
-        return round;
     }
 
     /** Asks for another round, and returns its number. */

@@ -373,8 +373,8 @@ final class Participant {
     }
 
     private void apply(Intent intent, long revision) {
-        intent.changes()
-                .forEach((key, object) -> changedRound = journal.commit(at(revision, new StoredObject(key, object))));
+        change(intent.changes(), revision);
+        intent.changes().forEach(journal::onCommitted);
         StoredObject commit = intent.commitRecord();
         if (commit != null) {
             journal.commitStaged(
@@ -385,11 +385,14 @@ final class Participant {
 
     /** Puts the changes of the coordinator's own slot into the next round, and frees their keys. */
     void commitOwnSlot(Branch branch, Map<Key, KvObject> changes) {
-        long revision = leadership.clock.nextTime();
-        changes.forEach((key, object) ->
-                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT));
+        change(changes, leadership.clock.nextTime());
         locks.release(branch, key -> key.slot() == branch.attempt.slot());
         endIfEmpty(branch);
+    }
+
+    private void change(Map<Key, KvObject> changes, long revision) {
+        changes.forEach((key, object) ->
+                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT));
     }
 
     /** Rule T8. */
