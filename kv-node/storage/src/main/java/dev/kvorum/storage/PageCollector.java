@@ -1,5 +1,6 @@
 package dev.kvorum.storage;
 
+import dev.kvorum.storage.rocks.Cursor;
 import dev.kvorum.storage.rocks.RocksStore;
 import dev.kvorum.storage.rocks.StoredKey;
 import java.util.ArrayList;
@@ -7,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.RocksIterator;
+import org.rocksdb.RocksDBException;
 
 /** Collects one page of a scan. */
 final class PageCollector implements RocksStore.Visitor {
@@ -30,7 +31,7 @@ final class PageCollector implements RocksStore.Visitor {
     }
 
     @Override
-    public boolean visit(RocksIterator at) {
+    public boolean visit(Cursor at) throws RocksDBException {
         more = entries.size() >= limits.keys() || bytes >= limits.bytes();
         if (more) {
             return false;

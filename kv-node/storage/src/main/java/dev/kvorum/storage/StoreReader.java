@@ -133,7 +133,7 @@ final class StoreReader {
 
     private Read getUnlessLarge(Family family, byte[] key, byte[] buffer) throws RocksDBException {
         int length = store.getInto(family, key, buffer);
-        if (length <= buffer.length) {
+        if (length <= buffer.length && !store.mayHaveHead(length)) {
             return answer(length < 0 ? null : Arrays.copyOf(buffer, length));
         }
         return length > RocksStore.MAX_BATCH_BYTES ? new Read.Large() : answer(store.get(family, key));

@@ -65,6 +65,9 @@ final class Cell {
         this.storedAtMs = newest == null ? 0 : Hlc.millis(newest.hlc());
         this.storedRevision = object.highestHlc();
         this.storedDueMs = newest == null ? 0 : newest.dueMs();
+        if (newest != null && newest.kind() == Kind.WITHHELD) {
+            throw new ProgramAborted(Programs.NEEDS_WITHHELD);
+        }
         if (newest != null) {
             become(newest.kind(), newest.contentType(), newest.value());
             expiresAtMs = newest.expiresAtMs();
@@ -363,7 +366,7 @@ final class Cell {
         return switch (kind) {
             case LIST, STREAM -> entries;
             case SORTED_SET -> entries / 2;
-            case TOMBSTONE, BYTES, JSON, MAP, COUNTER, SET, CHUNKED -> 0;
+            case TOMBSTONE, BYTES, JSON, MAP, COUNTER, SET, CHUNKED, WITHHELD -> 0;
         };
     }
 

@@ -8,14 +8,17 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientReply.Ran;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.ExpiryRule;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.request.Result;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.Watched;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.version.Version;
 import dev.kvorum.core.wire.WireWriter;
@@ -270,7 +273,7 @@ public final class Draft {
         }
         Edit edit = ChunkedWrites.of(this, write, key, before);
         if (edit == null) {
-            return new ClientReply.ConditionFailed(before.withoutReceipts(), nowMs, Achieved.NOTHING);
+            return new ClientReply.ConditionFailed(shownIfUnmet(write, key, before), nowMs, Achieved.NOTHING);
         }
         Sibling fresh = keys.stamped(edit);
         KvObject after = keys.holding(fresh);
@@ -280,6 +283,15 @@ public final class Draft {
         Version context = after.contextAfterWrite(Version.EMPTY, fresh.dot());
         Result result = WriteRules.result(write, edit, before, nowMs);
         return new ClientReply.Written(context, fresh.hlc(), after.digest(), result, nowMs, Achieved.NOTHING, null);
+    }
+
+    /** Only {@code EXPIRE} and its relatives have a rule, and they answer with a number. */
+    private KvObject shownIfUnmet(Operation.Write write, Key key, KvObject before) {
+        boolean needsNoValue = write instanceof Operation.Expire expire
+                && !expire.rule().equals(ExpiryRule.NONE)
+                && host.settings(key).isLed()
+                && host.has(Feature.RENEWALS);
+        return needsNoValue ? Renewal.withheld(before) : before.withoutReceipts();
     }
 
     /** Shows the key as it was before the program, because what earlier steps made of it is never stored. */

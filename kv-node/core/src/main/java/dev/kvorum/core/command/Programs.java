@@ -14,10 +14,12 @@ import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.request.RequestCodec;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Limits;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
@@ -45,6 +47,13 @@ public final class Programs {
             ErrorCode.CROSS_SLOT,
             "a transaction on several keys needs one leader bucket, and the same {hash tag} in all keys"
                     + " or crossSlot: true or oneSlot: true");
+
+    /** The answer of a run across slots whose command has opened a withheld string. It must run again with that. */
+    public static final Failed NEEDS_WITHHELD =
+            Failed.notApplied(ErrorCode.OVERLOADED, "the transaction needs a value that it has not fetched: try again");
+
+    /** So many bytes of values may one request renew. They stay in the leader's memory until they are published. */
+    public static final int MAX_RENEWED_BYTES = 16 << 20;
 
     /** About what a patch takes in a journal beside its edits. */
     private static final int PATCH_BYTES = 40;
@@ -261,12 +270,26 @@ public final class Programs {
         return bytes;
     }
 
+    /** The bytes of the values that the changes only renew, and that a journal therefore leaves out. */
+    public static long renewedBytes(Map<Key, KvObject> changed, Function<Key, KvObject> before) {
+        long bytes = 0;
+        for (var change : changed.entrySet()) {
+            KvObject object = change.getValue();
+            if (!change.getKey().isHidden() && Renewal.holdsInTime(before.apply(change.getKey()), object)) {
+                bytes += object.valueBytes();
+            }
+        }
+        return bytes;
+    }
+
     /** Only its memory limits what a wide run changes. */
-    private static void requireFit(LeaderKeys keys, Map<Key, KvObject> changed) {
+    private static void requireFit(LeaderKeys keys, Map<Key, KvObject> changed, Host host) {
         int maxBytes = keys.bounds.changeBytes();
-        if (keys.bounds.isWide()
-                || journalBytes(changed, _ -> KvObject.ABSENT) <= maxBytes
-                || (keys.bounds.width() == Bounds.Width.NARROW && encodedBytes(changed) <= maxBytes)) {
+        long bytes = keys.bounds.isWide() ? 0 : journalBytes(changed, _ -> KvObject.ABSENT);
+        if (bytes > maxBytes && host.has(Feature.RENEWALS)) {
+            bytes -= Math.min(MAX_RENEWED_BYTES, renewedBytes(changed, keys::stored));
+        }
+        if (bytes <= maxBytes || (keys.bounds.width() == Bounds.Width.NARROW && encodedBytes(changed) <= maxBytes)) {
             return;
         }
         if (changed.keySet().stream().noneMatch(Key::isHidden)) {
@@ -299,7 +322,7 @@ public final class Programs {
                 draft.changed().putIfAbsent(key, object);
             }
         });
-        requireFit(keys, draft.changed());
+        requireFit(keys, draft.changed(), draft.host);
         keys.expired.forEach(draft.changed()::putIfAbsent);
         Spill spill = draft.host.spill();
         return Orphans.listed(draft.changed(), spill == null ? null : spill.pages(), reply, keys);

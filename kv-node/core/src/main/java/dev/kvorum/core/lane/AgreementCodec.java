@@ -3,6 +3,7 @@ package dev.kvorum.core.lane;
 import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.RangeHash;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
@@ -17,6 +18,7 @@ final class AgreementCodec {
     private static final int HASHED_WRITE = 26;
     private static final int HASHED_READ = 27;
     private static final int SAME = 28;
+    private static final int PATCHED_WRITE = 35;
 
     private AgreementCodec() {}
 
@@ -32,6 +34,9 @@ final class AgreementCodec {
                         hashed.read(), out.putByte(HASHED_READ).putLong(hashed.id()));
                 writeRange(hashed.shard(), out.putLong(hashed.slotHash()));
             }
+            case PatchedWrite(long id, long epoch, Patch renewal, int remainingMs) ->
+                renewal.write(
+                        out.putByte(PATCHED_WRITE).putLong(id).putVar(epoch).putVar(remainingMs));
             case Same(long id, long epoch, Scope scope) ->
                 out.putByte(SAME).putLong(id).putVar(epoch).putEnum(scope);
         }
@@ -43,6 +48,11 @@ final class AgreementCodec {
                 new HashedWrite(
                         ReplicationCodec.readWriteReplica(id, in), in.getLong(), in.getLong(), (int) in.getVar());
             case HASHED_READ -> new HashedRead(ReplicationCodec.readReadReplica(id, in), in.getLong(), readRange(in));
+            case PATCHED_WRITE -> {
+                long epoch = in.getVar();
+                int remainingMs = (int) in.getVar();
+                yield new PatchedWrite(id, epoch, Patch.read(in), remainingMs);
+            }
             case SAME -> new Same(id, in.getVar(), in.getEnum(Scope.values()));
             default -> LeaderCodec.read(kind, id, in);
         };

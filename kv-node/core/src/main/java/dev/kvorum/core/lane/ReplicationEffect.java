@@ -8,6 +8,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -42,10 +43,24 @@ public sealed interface ReplicationEffect {
      *
      * @param object {@link KvObject#ABSENT} to remove the key from the disk
      * @param hashChange to XOR into the key's leaf of the {@link HashTree}, atomically with the object
-     * @param deletedBytes about how much space the write frees, if that is worth a compaction; otherwise 0
+     * @param deletedBytes about how much space the write frees, if that is worth a compaction; otherwise 0. It is at
+     *     least {@link Renewal#MIN_BYTES} if the write replaces a large object by a smaller one
+     * @param keepsValue whether the key's stored object has the same large value, which need not be written again
      */
-    record Store(long storeId, Key key, KvObject object, Durability durability, long hashChange, int deletedBytes)
-            implements ReplicationEffect {}
+    record Store(
+            long storeId,
+            Key key,
+            KvObject object,
+            Durability durability,
+            long hashChange,
+            int deletedBytes,
+            boolean keepsValue)
+            implements ReplicationEffect {
+
+        public Store(long storeId, Key key, KvObject object, Durability durability, long hashChange, int deletedBytes) {
+            this(storeId, key, object, durability, hashChange, deletedBytes, false);
+        }
+    }
 
     /**
      * An intermediate result of several writes to one key that were applied together; only their last result is stored.

@@ -39,6 +39,8 @@ public sealed interface ReplicationMessage {
                 new HashedWrite((WriteReplica) write.aged(ageMs), slotHash, hashChange, deletedBytes);
             case HashedRead(ReadReplica read, long slotHash, var shard) ->
                 new HashedRead((ReadReplica) read.aged(ageMs), slotHash, shard);
+            case PatchedWrite(long id, long epoch, Patch renewal, int remainingMs) ->
+                new PatchedWrite(id, epoch, renewal, left(remainingMs, ageMs));
             case Same _, Forwarded _, WriteAck _, ReadAnswer _, OfLeader _ -> this;
             case Refused ignored -> this;
             case NotHome ignored -> this;
@@ -167,7 +169,7 @@ public sealed interface ReplicationMessage {
     record ReadAnswer(
             long id, long epoch, long digest, @Nullable KvObject object) implements ReplicationMessage {}
 
-    /** The messages of {@link dev.kvorum.core.ring.Feature#SLOT_AGREEMENT}, which spare a replica its look-up. */
+    /** The messages that spare a look-up or a value where a replica holds the same as their sender. */
     sealed interface Agreeing extends ReplicationMessage {}
 
     /**
@@ -183,6 +185,12 @@ public sealed interface ReplicationMessage {
             return write.id();
         }
     }
+
+    /**
+     * Publishes a renewal without its value. It is answered like a {@link WriteReplica}, and refused as {@code
+     * NOT_COMPLETE} by a replica that needs the whole object. Needs {@link dev.kvorum.core.ring.Feature#RENEWALS}.
+     */
+    record PatchedWrite(long id, long epoch, Patch renewal, int remainingMs) implements Agreeing {}
 
     /**
      * A read that a replica with the same hash of the slot can answer with {@link Same}.

@@ -195,11 +195,12 @@ final class Sweep {
 
     /**
      * The fence would refuse a decided write that is still in the journal. This node has announced the horizon when it
-     * confirmed, so the flush has a later time, and so have the writes of all later leaders.
+     * confirmed, so the flush has a later time, and so have the writes of all later leaders. An intent may renew a
+     * value that has expired since (rule N4).
      */
     private void flush() {
         nextQuestion();
-        leading.flush(shard, time -> {
+        leading.flushAfterIntents(shard, time -> {
             isFlushed = time.isPresent();
             hasFailedFlush = time.isEmpty();
         });

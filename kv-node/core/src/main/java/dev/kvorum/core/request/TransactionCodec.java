@@ -114,13 +114,17 @@ final class TransactionCodec {
 
     private static void writeLock(Lock lock, WireWriter out) {
         lock.slots().write(out);
-        out.putLong(lock.stamp()).putLong(lock.ageMs()).putByte(lock.isShared() ? 1 : 0);
+        out.putLong(lock.stamp()).putLong(lock.ageMs());
+        out.putVar((long) lock.withheld() << 1 | (lock.isShared() ? 1 : 0));
         out.putList(lock.keys(), key -> key.write(out));
     }
 
     private static Lock readLock(AttemptId attempt, WireReader in) {
-        return new Lock(
-                attempt, SlotRange.read(in), in.getLong(), in.getLong(), in.getByte() != 0, in.getList(2, Key::read));
+        SlotRange slots = SlotRange.read(in);
+        long stamp = in.getLong();
+        long ageMs = in.getLong();
+        long flags = in.getVar();
+        return new Lock(attempt, slots, stamp, ageMs, (flags & 1) != 0, in.getList(2, Key::read), (int) (flags >> 1));
     }
 
     private static void writeLocked(Locked locked, WireWriter out) {

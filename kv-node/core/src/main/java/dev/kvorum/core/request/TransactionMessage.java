@@ -30,9 +30,15 @@ public sealed interface TransactionMessage {
      *
      * @param slots those of the shard, as the coordinator knows it
      * @param stamp that of the attempt's earlier locks in this shard; 0 if there are none
+     * @param withheld so many of the first keys only get a new expiry, so the answer leaves their large strings out
      */
-    record Lock(AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys)
+    record Lock(
+            AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys, int withheld)
             implements TransactionMessage {
+
+        public Lock(AttemptId attempt, SlotRange slots, long stamp, long ageMs, boolean isShared, List<Key> keys) {
+            this(attempt, slots, stamp, ageMs, isShared, keys, 0);
+        }
 
         @Override
         public long sizeBytes() {

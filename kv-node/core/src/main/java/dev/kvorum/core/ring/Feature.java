@@ -103,6 +103,9 @@ public enum Feature {
     /** {@code FLUSHDB} hides the keys of a Redis bucket by a mark in each journal, and leaders delete them later. */
     CLEARING(20),
 
+    /** A new expiry of a large value is sent and stored without the value. */
+    RENEWALS(21),
+
     /** A leader's publication names an object, which the replica takes from its own copy of the journal. */
     PUBLICATION_BY_REFERENCE(21);
 

@@ -16,7 +16,9 @@ public enum Kind {
     SORTED_SET(7),
     STREAM(8),
     /** A string that is too large for one object. The value links its chunks. */
-    CHUNKED(9);
+    CHUNKED(9),
+    /** Stands for a large string that the key's leader has kept back ({@link Renewal}). No store holds it. */
+    WITHHELD(10);
 
     private static final Kind[] BY_CODE = values();
 
@@ -32,7 +34,7 @@ public enum Kind {
 
     /** Whether the value is a string in one piece. */
     public boolean isString() {
-        return this == BYTES || this == JSON;
+        return this == BYTES || this == JSON || this == WITHHELD;
     }
 
     /** Whether the string commands of Redis, such as {@code GET}, can read a value of this kind. */

@@ -109,6 +109,7 @@ final class ThreeLanes {
         int listed;
         int writes;
         long noteBytes;
+        long valueBytes;
         IntFunction<Scripts> scripts = Host.PLAIN::scripts;
 
         int valueBytes() {
@@ -573,6 +574,7 @@ final class ThreeLanes {
             return new ReplicationInput.StoreFailed(store.storeId());
         }
         disk.writes++;
+        disk.valueBytes += store.keepsValue() ? 0 : store.object().valueBytes();
         disk.objects.put(store.key(), store.object());
         disk.tree.apply(store.key().slot(), store.hashChange());
         return new ReplicationInput.Stored(store.storeId());

@@ -287,7 +287,7 @@ final class OneOfThree {
                                 readsFail
                                         ? new ReplicationInput.LoadFailed(loadId)
                                         : new ReplicationInput.Loaded(loadId, disk.getOrDefault(key, KvObject.ABSENT)));
-            case ReplicationEffect.Store(long storeId, Key key, KvObject object, var _, var _, var _) -> {
+            case ReplicationEffect.Store(long storeId, Key key, KvObject object, var _, var _, var _, var _) -> {
                 disk.put(key, object);
                 (storesWait ? late : inputs)
                         .add(

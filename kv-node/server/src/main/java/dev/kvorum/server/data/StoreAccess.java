@@ -18,6 +18,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.data.LookUps.Miss;
 import dev.kvorum.server.thread.Contexts;
@@ -120,9 +121,7 @@ final class StoreAccess {
     void submit(ReplicationEffect.Store write) {
         byte[] key = stored(write.key());
         byte[] value = write.object().encode();
-        Change change = write.object().isAbsent()
-                ? new Change.DeleteObject(key, write.hashChange())
-                : new Change.PutObject(key, value, write.hashChange());
+        Change change = changeOf(write, key, value);
         if (refusing
                 || storage.queue(new WriteOp(change, write.durability(), write.storeId(), loop))
                         != Submitted.ACCEPTED) {
@@ -136,6 +135,18 @@ final class StoreAccess {
             storage.upkeep().onDeleted(write.deletedBytes());
         }
         wakeSoon();
+    }
+
+    private static Change changeOf(ReplicationEffect.Store write, byte[] key, byte[] value) {
+        if (write.keepsValue()) {
+            return new Change.PutHead(key, Renewal.head(value, write.object().valueBytes()), write.hashChange());
+        }
+        Change change = write.object().isAbsent()
+                ? new Change.DeleteObject(key, write.hashChange())
+                : new Change.PutObject(key, value, write.hashChange());
+        return write.deletedBytes() >= Renewal.MIN_BYTES && value.length < Renewal.MIN_BYTES
+                ? new Change.Together(List.of(change, new Change.DeleteHead(key)))
+                : change;
     }
 
     void drop(ReplicationEffect.Drop drop) {

@@ -32,7 +32,7 @@ public enum CollectionKind {
             case SET -> SET;
             case SORTED_SET -> ZSET;
             case STREAM -> STREAM;
-            case TOMBSTONE, BYTES, JSON, COUNTER, CHUNKED -> null;
+            case TOMBSTONE, BYTES, JSON, COUNTER, CHUNKED, WITHHELD -> null;
         };
     }
 

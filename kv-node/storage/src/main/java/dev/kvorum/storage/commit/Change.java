@@ -31,6 +31,22 @@ public sealed interface Change {
         }
     }
 
+    /** Like {@link PutObject} for an object that keeps the large value of the stored one, given by its head. */
+    record PutHead(byte[] key, byte[] head, long hashChange) implements Change {
+        @Override
+        public int sizeBytes() {
+            return key.length + head.length;
+        }
+    }
+
+    /** Must come together with each change that removes a large object, or replaces it by a small one. */
+    record DeleteHead(byte[] key) implements Change {
+        @Override
+        public int sizeBytes() {
+            return key.length;
+        }
+    }
+
     /** Removes an object, and XORs {@code hashChange} into the key's leaf of the hash tree to take the object out. */
     record DeleteObject(byte[] key, long hashChange) implements Change {
         @Override

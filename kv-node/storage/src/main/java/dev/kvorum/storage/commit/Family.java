@@ -18,7 +18,10 @@ public enum Family {
     /** Metadata about the node and its cluster, and the commit number. */
     META,
     /** The hash tree that replicas compare in the background. */
-    TREE;
+    TREE,
+
+    /** The heads of renewed objects, under the same keys. This is RocksDB's default family, which every volume has. */
+    HEADS;
 
     /** Whether this release knows a RocksDB column family of that name. */
     public static boolean isKnown(byte[] name) {
@@ -27,6 +30,7 @@ public enum Family {
 
     /** The family's name inside RocksDB, as bytes. */
     public byte[] nameBytes() {
-        return name().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.US_ASCII);
+        String name = this == HEADS ? "default" : name().toLowerCase(Locale.ROOT);
+        return name.getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -51,8 +51,11 @@ public final class IdentityFile {
     /** The format that may hold Redis buckets with crossSlot, keys in their databases, and marks in journals. */
     public static final int SHARDED_DATABASES = 14;
 
+    /** The format that may hold the heads of renewed objects, and renewals in journals. */
+    public static final int RENEWALS = 15;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = SHARDED_DATABASES;
+    public static final int FORMAT = RENEWALS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

@@ -10,7 +10,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 
 /**
  * Recomputes some leaves of the hash tree that replicas compare, from a RocksDB snapshot of their objects. It then XORs
@@ -65,7 +64,7 @@ public final class Rehash implements RocksStore.Visitor {
     }
 
     @Override
-    public boolean visit(RocksIterator at) {
+    public boolean visit(Cursor at) throws RocksDBException {
         byte[] stored = at.key();
         byte[] value = at.value();
         if (!KvObject.isIntact(value)) {

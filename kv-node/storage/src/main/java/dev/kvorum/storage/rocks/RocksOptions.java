@@ -17,7 +17,6 @@ import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.MutableColumnFamilyOptions;
-import org.rocksdb.RocksDB;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBufferManager;
 
@@ -105,13 +104,9 @@ public final class RocksOptions implements AutoCloseable {
         database.setSstFileManager(handles.own(room).manager());
     }
 
-    /**
-     * All column families: RocksDB's default one, which it requires and which stays empty, then those of {@link Family}
-     * in their order.
-     */
+    /** All column families, in the order of {@link Family}. */
     List<ColumnFamilyDescriptor> families() {
         List<ColumnFamilyDescriptor> families = new ArrayList<>();
-        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, common()));
         for (Family family : Family.values()) {
             families.add(new ColumnFamilyDescriptor(family.nameBytes(), family == Family.DATA ? objects() : common()));
         }

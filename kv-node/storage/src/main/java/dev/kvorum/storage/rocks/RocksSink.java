@@ -82,6 +82,19 @@ public final class RocksSink implements CommitSink, AutoCloseable {
             case Change.PutObject(byte[] key, byte[] value, long hashChange) -> {
                 batch.put(id(Family.DATA), key, value);
                 tree.add(StoredKey.slot(key), hashChange);
+                if (Heads.mayHaveOne(value) && store.heads.areUsed()) {
+                    putHead(key, Heads.NONE);
+                }
+            }
+            case Change.PutHead(byte[] key, byte[] head, long hashChange) -> {
+                putHead(key, head);
+                tree.add(StoredKey.slot(key), hashChange);
+            }
+            case Change.DeleteHead(byte[] key) -> {
+                if (store.heads.areUsed()) {
+                    store.heads.onChanging(key);
+                    batch.delete(id(Family.HEADS), key);
+                }
             }
             case Change.DeleteObject(byte[] key, long hashChange) -> {
                 batch.delete(id(Family.DATA), key);
@@ -100,6 +113,11 @@ public final class RocksSink implements CommitSink, AutoCloseable {
         }
     }
 
+    private void putHead(byte[] key, byte[] head) {
+        store.heads.onChanging(key);
+        batch.put(id(Family.HEADS), key, head);
+    }
+
     /**
      * RocksDB never splits a table that holds only range deletions. Such a table can span all slots, and compacting it
      * would need room for all data. So each range also gets the deletion of one key, which no object has.
@@ -107,6 +125,10 @@ public final class RocksSink implements CommitSink, AutoCloseable {
     private void deleteSlots(int first, int end) {
         batch.deleteRange(id(Family.DATA), StoredKey.firstOf(first), StoredKey.firstOf(end));
         batch.delete(id(Family.DATA), StoredKey.firstOf(first));
+        if (store.heads.areUsed()) {
+            store.heads.onChangingAll();
+            batch.deleteRange(id(Family.HEADS), StoredKey.firstOf(first), StoredKey.firstOf(end));
+        }
     }
 
     private int id(Family family) {
@@ -140,6 +162,7 @@ public final class RocksSink implements CommitSink, AutoCloseable {
         batch.begin();
         isSealed = false;
         tree.onWritten(number);
+        store.heads.onWritten();
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.kvorum.storage.rocks;
 
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.storage.commit.Family;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.SizeApproximationFlag;
 import org.rocksdb.Slice;
+import org.rocksdb.Snapshot;
 import org.rocksdb.Status;
 import org.rocksdb.Status.Code;
 import org.rocksdb.Status.SubCode;
@@ -53,6 +55,8 @@ public final class RocksStore implements AutoCloseable {
     private static final Duration USUAL_FLUSH = Duration.ofMillis(100);
 
     private static final Duration USUAL_COMPACTION = Duration.ofSeconds(3);
+
+    final Heads heads = new Heads();
 
     private final NativeHandles handles = new NativeHandles();
     private final NativeHandles databaseHandles = new NativeHandles();
@@ -86,7 +90,8 @@ public final class RocksStore implements AutoCloseable {
             List<ColumnFamilyHandle> opened = new ArrayList<>();
             database = databaseHandles.own(opener.open(next.families(), opened));
             opened.forEach(databaseHandles::own);
-            nameFamilies(opened.subList(1, opened.size()));
+            nameFamilies(opened);
+            findHeads();
         } catch (RocksDBException | RuntimeException failed) {
             freeDatabase();
             throw failed;
@@ -194,7 +199,7 @@ public final class RocksStore implements AutoCloseable {
         try (Options any = new Options()) {
             for (byte[] name : RocksDB.listColumnFamilies(any, directory.toString())) {
                 String text = new String(name, StandardCharsets.US_ASCII);
-                if (!Arrays.equals(name, RocksDB.DEFAULT_COLUMN_FAMILY) && !Family.isKnown(name)) {
+                if (!Family.isKnown(name)) {
                     String unknown = "Unknown column family: " + text;
                     throw new RocksDBException(unknown, new Status(Code.InvalidArgument, SubCode.None, unknown));
                 }
@@ -210,6 +215,16 @@ public final class RocksStore implements AutoCloseable {
     private void nameFamilies(List<ColumnFamilyHandle> opened) {
         for (Family family : Family.values()) {
             families.put(family, opened.get(families.size()));
+        }
+    }
+
+    private void findHeads() throws RocksDBException {
+        try (RocksIterator first = database.newIterator(family(Family.HEADS))) {
+            first.seekToFirst();
+            first.status();
+            if (first.isValid()) {
+                heads.onFound();
+            }
         }
     }
 
@@ -239,15 +254,20 @@ public final class RocksStore implements AutoCloseable {
 
     /** Looks a key up in memory and files; may wait for the disk. Null if the key is absent. */
     public byte @Nullable [] get(Family family, byte[] key) throws RocksDBException {
-        return database.get(family(family), fromAnywhere, key);
+        return get(family, fromAnywhere, key);
     }
 
     /**
      * Copies as much of the value as fits, and returns its whole length; negative if the key is absent. May wait for
-     * the disk.
+     * the disk. The value is of no use if it {@link #mayHaveHead}.
      */
     public int getInto(Family family, byte[] key, byte[] buffer) throws RocksDBException {
         return database.get(family(family), fromAnywhere, key, buffer);
+    }
+
+    /** Whether an object of this length, which has just been read, may have been renewed. */
+    public boolean mayHaveHead(int storedBytes) {
+        return storedBytes >= Renewal.MIN_BYTES && heads.areUsed();
     }
 
     /**
@@ -255,7 +275,13 @@ public final class RocksStore implements AutoCloseable {
      * that the key is absent</b>: RocksDB's Java API also returns it for a key that it failed to read.
      */
     public List<? extends byte @Nullable []> getReadable(Family family, List<byte[]> keys) throws RocksDBException {
-        return database.multiGetAsList(inBatch, Collections.nCopies(keys.size(), family(family)), keys);
+        long stamp = heads.stamp();
+        List<byte @Nullable []> values = new ArrayList<>(
+                database.multiGetAsList(inBatch, Collections.nCopies(keys.size(), family(family)), keys));
+        for (int at = 0; at < values.size() && family == Family.DATA; at++) {
+            values.set(at, withHead(fromAnywhere, keys.get(at), values.get(at), stamp));
+        }
+        return values;
     }
 
     /**
@@ -265,7 +291,33 @@ public final class RocksStore implements AutoCloseable {
      * @throws RocksDBException with the status Incomplete when the answer is not in memory
      */
     public byte @Nullable [] getFromMemory(Family family, byte[] key) throws RocksDBException {
-        return database.get(family(family), fromMemory, key);
+        return get(family, fromMemory, key);
+    }
+
+    private byte @Nullable [] get(Family family, ReadOptions tier, byte[] key) throws RocksDBException {
+        long stamp = heads.stamp();
+        byte[] stored = database.get(family(family), tier, key);
+        return family == Family.DATA ? withHead(tier, key, stored, stamp) : stored;
+    }
+
+    /** Completes an object that was read after the stamp was taken. If its head may have changed, reads both again. */
+    private byte @Nullable [] withHead(ReadOptions tier, byte[] key, byte @Nullable [] stored, long stamp)
+            throws RocksDBException {
+        if (stored == null || !mayHaveHead(stored.length)) {
+            return stored;
+        }
+        byte[] head = database.get(family(Family.HEADS), tier, key);
+        if (heads.isUnchangedSince(stamp, key)) {
+            return head == null ? stored : Heads.join(head, stored);
+        }
+        Snapshot moment = database.getSnapshot();
+        try (ReadOptions then = new ReadOptions(tier)) {
+            byte[] object = database.get(family(Family.DATA), then.setSnapshot(moment), key);
+            head = database.get(family(Family.HEADS), then, key);
+            return object == null || head == null || !Heads.mayHaveOne(object) ? object : Heads.join(head, object);
+        } finally {
+            database.releaseSnapshot(moment);
+        }
     }
 
     /** Sets one key, synced. Only for a store that is being created. */
@@ -303,8 +355,7 @@ public final class RocksStore implements AutoCloseable {
      */
     void each(Family family, byte[] fromKey, byte[] toKey, ReadOptions range, Visitor visitor) throws RocksDBException {
         try (Slice end = new Slice(toKey);
-                RocksIterator at = database.newIterator(
-                        family(family), range.setIterateUpperBound(end).setFillCache(false))) {
+                Cursor at = cursor(family, range.setIterateUpperBound(end).setFillCache(false))) {
             at.seek(fromKey);
             while (at.isValid() && visitor.visit(at)) {
                 at.next();
@@ -313,10 +364,19 @@ public final class RocksStore implements AutoCloseable {
         }
     }
 
+    /** The caller must close the cursor before the options. */
+    public Cursor cursor(Family family, ReadOptions range) throws RocksDBException {
+        if (family != Family.DATA) {
+            return new Cursor(database.newIterator(family(family), range), null);
+        }
+        List<RocksIterator> both = database.newIterators(List.of(family(Family.DATA), family(Family.HEADS)), range);
+        return new Cursor(both.getFirst(), both.getLast());
+    }
+
     /** Gets the entries of a range one after the other; returns {@code false} when it needs no more. */
     @FunctionalInterface
     public interface Visitor {
-        boolean visit(RocksIterator at);
+        boolean visit(Cursor at) throws RocksDBException;
     }
 
     /** Reads every block of every table file and compares its checksum. */

@@ -5,6 +5,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.storage.commit.Family;
 import dev.kvorum.storage.files.Damage;
+import dev.kvorum.storage.rocks.Cursor;
 import dev.kvorum.storage.rocks.NativeHandles;
 import dev.kvorum.storage.rocks.RocksErrors;
 import dev.kvorum.storage.rocks.RocksStore;
@@ -18,7 +19,6 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
 
 /**
@@ -43,13 +43,13 @@ public final class SlotExport implements AutoCloseable {
     private int firstSlot;
 
     /** Holds the snapshot. Until it is read, it needs little memory, because a backup may keep one of each shard. */
-    private @Nullable RocksIterator snapshot;
+    private @Nullable Cursor snapshot;
 
     private boolean hasBegun;
     private boolean isRepeatable;
 
     /** At the next object; null when the last one was read. */
-    private @Nullable RocksIterator at;
+    private @Nullable Cursor at;
 
     private @Nullable ExportStep failure;
     private long keys;
@@ -65,14 +65,16 @@ public final class SlotExport implements AutoCloseable {
         RocksStore store = parts.store();
         Slice end = handles.own(new Slice(StoredKey.firstOf(slots.end())));
         ReadOptions range = handles.own(new ReadOptions());
-        snapshot = handles.own(store.database()
-                .newIterator(
-                        store.family(Family.DATA),
-                        range.setIterateUpperBound(end).setFillCache(false)));
+        try {
+            snapshot = handles.own(
+                    store.cursor(Family.DATA, range.setIterateUpperBound(end).setFillCache(false)));
+        } catch (RocksDBException unread) {
+            failure = new ExportStep.Damaged(parts.damages().met(unread));
+        }
         firstSlot = slots.first();
     }
 
-    private void seekFirst(RocksIterator objects) {
+    private void seekFirst(Cursor objects) {
         hasBegun = true;
         key = new byte[StoredKey.MAX_BYTES];
         record = ByteBuffer.allocate(USUAL_RECORD_BYTES).put(StreamForm.FORM).flip();
@@ -146,7 +148,7 @@ public final class SlotExport implements AutoCloseable {
         }
     }
 
-    private void readObject(RocksIterator object) {
+    private void readObject(Cursor object) throws RocksDBException {
         if (record.capacity() > MAX_KEPT_BYTES) {
             record = ByteBuffer.allocate(USUAL_RECORD_BYTES);
         }

@@ -5,9 +5,11 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.ring.Durability;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -116,6 +118,7 @@ public final class LocalObjects {
         ClientWrite next;
 
         boolean ended;
+        int keptBytes;
 
         Submitted(Key key, KvObject object) {
             this.key = key;
@@ -128,6 +131,12 @@ public final class LocalObjects {
      * they stay here when their requests have timed out, or have been answered by the other replicas.
      */
     public static final int MAX_WAITING = 4_096;
+
+    /**
+     * Renewals are written whole while their values take this much memory. The disk's queue sees only their heads, so
+     * it would not refuse them before a hung disk has filled the heap.
+     */
+    private static final int MAX_KEPT_BYTES = 16 << 20;
 
     /** A disk is behind if it has not finished its work within one or two such intervals. */
     private static final int PROGRESS_INTERVAL_MS = 1_000;
@@ -142,6 +151,7 @@ public final class LocalObjects {
     private final LongMap<Look> loadingLooks = new LongMap<>();
     private final ArrayDeque<Look> refusedLooks = new ArrayDeque<>();
     private long newestUnsynced;
+    private long keptBytes;
     private int openTurns;
     private int openAfters;
     private int parkedLooks;
@@ -360,7 +370,11 @@ public final class LocalObjects {
     /** Hands the object to the disk in place of {@code former}, the key's current one. Returns that effect. */
     public Store store(Key key, KvObject former, KvObject object, Durability durability, AfterStore after) {
         long hashChange = HashTree.change(key, former, object);
-        Store store = new Store(here.nextId(), key, object, durability, hashChange, deletedBytes(former, object));
+        boolean keepsValue = Renewal.holds(former, object)
+                && keptBytes < MAX_KEPT_BYTES
+                && here.table().has(Feature.RENEWALS);
+        var store =
+                new Store(here.nextId(), key, object, durability, hashChange, deletedBytes(former, object), keepsValue);
         store(store, former, after);
         return store;
     }
@@ -372,6 +386,8 @@ public final class LocalObjects {
 
     private void store(Store store, @Nullable KvObject former, AfterStore after) {
         Submitted entry = new Submitted(store.key(), store.object());
+        entry.keptBytes = store.keepsValue() ? store.object().valueBytes() : 0;
+        keptBytes += entry.keptBytes;
         entry.afters.add(after);
         openAfters++;
         submitted.put(store.storeId(), entry);
@@ -393,6 +409,9 @@ public final class LocalObjects {
     private int deletedBytes(KvObject former, KvObject object) {
         if (object.isAbsent()) {
             return former.sizeBytes();
+        }
+        if (former.aboutBytes() >= Renewal.MIN_BYTES && object.valueBytes() < Renewal.MIN_BYTES) {
+            return Math.max(Renewal.MIN_BYTES, former.valueBytes() - object.valueBytes());
         }
         return object.valueBytes() == 0 || here.isDiskFull()
                 ? Math.max(0, former.valueBytes() - object.valueBytes())
@@ -458,6 +477,7 @@ public final class LocalObjects {
         Submitted entry = submitted.remove(storeId);
         if (entry != null) {
             openAfters -= entry.afters.size();
+            keptBytes -= entry.keptBytes;
             parkedLooks -= entry.looks == null ? 0 : entry.looks.size();
         }
         return entry;

@@ -1,6 +1,7 @@
 package dev.kvorum.core.lane.state;
 
 import dev.kvorum.core.command.Shrinking;
+import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationInput.Scanned;
@@ -9,6 +10,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Refused;
@@ -18,6 +20,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.state.LocalObjects.Look;
 import dev.kvorum.core.lane.state.LocalObjects.Merge;
 import dev.kvorum.core.lane.state.memory.Charges;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
@@ -127,11 +130,29 @@ public final class Replica {
         }
     }
 
+    /** Rule N3. Every case but the usual one is left to the whole write that follows the refusal. */
+    public void onPatchedWrite(NodeId from, PatchedWrite write) {
+        int shard = here.shardOf(write.renewal().key());
+        if (here.speed() == Speed.STALLED || objects.isBackedUp()) {
+            refuse(from, write.id(), Reason.OVERLOADED);
+        } else if (here.disks.isExhausted()
+                || write.epoch() != here.entry(shard).epoch()) {
+            refuse(from, write.id(), Reason.NOT_COMPLETE);
+        } else if (shows(from, write.id(), shard)) {
+            var ack = new AfterStore.AckTo(from, write.id(), shard, write.epoch());
+            objects.modify(new Renewing(write.renewal(), here.nowMs() + write.remainingMs(), ack));
+        }
+    }
+
     public void onTurn(Merge merge, KvObject object) {
         release(merge);
+        apply(merge, object);
+        objects.finish(merge.key());
+    }
+
+    private void apply(Merge merge, KvObject object) {
         if (merge.after() instanceof AfterStore.AckTo(NodeId from, long id, int shard, long epoch)
                 && !mayApply(from, id, shard, epoch, merge.deadlineMs())) {
-            objects.finish(merge.key());
             return;
         }
         // A key of a deleted bucket is acknowledged but not stored, so that its hint or journal entry goes away.
@@ -149,7 +170,6 @@ public final class Replica {
         } else {
             store(merge, object, merged);
         }
-        objects.finish(merge.key());
     }
 
     /**
@@ -406,5 +426,38 @@ public final class Replica {
     public void refuse(NodeId from, long id, Reason reason) {
         @Nullable ShardEntry none = null;
         here.send(from, new Refused(id, reason, none));
+    }
+
+    /** Makes the whole object of a renewal from this node's copy, and merges that like any other. */
+    private final class Renewing implements LocalObjects.Task {
+        private final Patch renewal;
+        private final long deadlineMs;
+        private final AfterStore.AckTo ack;
+
+        Renewing(Patch renewal, long deadlineMs, AfterStore.AckTo ack) {
+            this.renewal = renewal;
+            this.deadlineMs = deadlineMs;
+            this.ack = ack;
+        }
+
+        @Override
+        public Key key() {
+            return renewal.key();
+        }
+
+        @Override
+        public void onTurn(KvObject own) {
+            KvObject renewed = renewal.applyTo(own);
+            if (renewed.highestHlc() < renewal.revision()) {
+                refuse(ack.node(), ack.id(), Reason.NOT_COMPLETE);
+            } else {
+                apply(new Merge(key(), renewed, Durability.FSYNC, deadlineMs, ack), own);
+            }
+        }
+
+        @Override
+        public void onTurnFailed() {
+            onNotDurable(ack);
+        }
     }
 }

@@ -65,6 +65,8 @@ public final class Journals {
         Publishing.Publication publication = publications.get(refused.id());
         if (publication != null && refused.reason() == Refused.Reason.BEFORE_HORIZON) {
             publication.onBeforeHorizon(from);
+        } else if (publication != null && refused.reason() == Refused.Reason.NOT_COMPLETE) {
+            publication.onIncomplete(from);
         }
     }
 

@@ -1,9 +1,11 @@
 package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.state.AfterStore;
@@ -129,8 +131,10 @@ final class Publishing {
     }
 
     void publish(Round.Change change, Round round) {
-        var pending = new Pending(change.stored, round, change.isPatch ? here.nowMs() + PATCHED_MS : 0);
-        patchedMs = change.isPatch ? here.nowMs() : patchedMs;
+        // A renewal does not wait, or reads with R = 1 would miss a key that is still live.
+        boolean isPage = change.isPatch && change.stored.key().isHidden();
+        var pending = new Pending(change.stored, round, isPage ? here.nowMs() + PATCHED_MS : 0);
+        patchedMs = isPage ? here.nowMs() : patchedMs;
         if (isPaused) {
             withheld.merge(change.stored.key(), pending, this::joined);
         } else {
@@ -388,6 +392,10 @@ final class Publishing {
         private final Retry retry = new Retry();
         private int holders;
         private int refusers;
+
+        /** The replicas that have been sent only a renewal. */
+        private int patched;
+
         private boolean isStoring;
         private boolean isSent;
         private boolean hasEnded;
@@ -449,6 +457,11 @@ final class Publishing {
             if (held != null) {
                 held.noteStored(merged, here.hashes);
             }
+            Patch renewal = Patch.renewing(key(), own, merged);
+            if (renewal != null && !isSent && here.table().has(Feature.RENEWALS)) {
+                patched = Majority.ALL;
+                send(new PatchedWrite(id, leadership.row.epoch(), renewal, ANSWER_MS));
+            }
             sendOnce(
                     here.hashes.isKnown(key().slot())
                             ? new HashedWrite(write(merged), slotHash, store.hashChange(), store.deletedBytes())
@@ -505,6 +518,14 @@ final class Publishing {
             refusers |= leadership.majority.of(replica);
             if (leadership.majority.isEnough(refusers)) {
                 onPublished(this);
+            }
+        }
+
+        /** Rule N3. */
+        void onIncomplete(NodeId replica) {
+            if ((patched & leadership.majority.of(replica)) != 0) {
+                patched &= ~leadership.majority.of(replica);
+                here.send(replica, write(stored.object()));
             }
         }
 

@@ -19,6 +19,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -70,6 +71,9 @@ public final class ShardJournal {
     private final Proposer proposer = new Proposer();
     private final Publishing publishing;
     private final List<StagedPublication> staged = new ArrayList<>(0);
+
+    /** Only between the election and the first round. */
+    private @Nullable AdoptedRenewals renewals;
 
     public ShardJournal(Journals journals, Leadership leadership, JournalListener listener) {
         this.journals = journals;
@@ -128,7 +132,15 @@ public final class ShardJournal {
     public void onPromised(NodeId from, Promised promised) {
         Journal found = election.onPromised(from, promised);
         if (found != null) {
-            adopt(found);
+            renewals = new AdoptedRenewals(found, keys);
+            adoptIfLoaded(renewals);
+        }
+    }
+
+    private void adoptIfLoaded(AdoptedRenewals found) {
+        if (found.areLoaded()) {
+            adopt(found.takeApplied());
+            renewals = null;
         }
     }
 
@@ -171,7 +183,10 @@ public final class ShardJournal {
     }
 
     private void onLoaded(Held held) {
-        if (adopted.has(held.key)) {
+        if (renewals != null) {
+            renewals.onLoaded(held);
+            adoptIfLoaded(renewals);
+        } else if (adopted.has(held.key)) {
             applyPatches(held);
         }
         listener.onProgress();
@@ -365,7 +380,9 @@ public final class ShardJournal {
 
     public void onTick() {
         // The first round is sent as soon as the election is won.
-        if (rounds.sent() == 0) {
+        if (renewals != null) {
+            renewals.onTick();
+        } else if (rounds.sent() == 0) {
             election.onTick();
         }
         completions.onTick();
@@ -430,10 +447,22 @@ public final class ShardJournal {
                     patches.add(patch);
                     change.isPatch = true;
                     keys.onPatched(key);
+                } else if (isRenewal(change)) {
+                    patches.add(Objects.requireNonNull(Patch.renewing(key, change.former, change.stored.object())));
+                    change.isPatch = true;
                 }
                 change.former = KvObject.ABSENT;
             });
             return patches;
+        }
+
+        /** Rule N1. A client may also write the value that has expired or been cleared, and is being removed. */
+        private boolean isRenewal(Round.Change change) {
+            Key key = change.stored.key();
+            return !key.isHidden()
+                    && Renewal.holdsInTime(change.former, change.stored.object())
+                    && !marks.latest().hides(key, change.former)
+                    && here.table().has(Feature.RENEWALS);
         }
 
         private boolean isWorthRepeating(Round round) {
@@ -457,8 +486,9 @@ public final class ShardJournal {
         private void proposeWhole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
             List<StoredObject> objects = rounds.repeatAll();
             rounds.resize(round, rounds.room.heldBytes() + (patches.isEmpty() ? 0 : adopted.sizeBytes()));
-            followers.propose(
-                    new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches));
+            var whole =
+                    new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches);
+            followers.propose(renewals == null ? whole : renewals.compact(whole));
         }
 
         void onTick() {

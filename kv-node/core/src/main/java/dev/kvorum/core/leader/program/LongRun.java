@@ -26,6 +26,8 @@ import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
+import dev.kvorum.core.version.Sibling;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -94,11 +96,15 @@ public final class LongRun extends WorkerHost implements WorkerTask {
     /** Whether the run has ended because it lists keys, and the leader had not caught up. */
     boolean lacksStore;
 
+    /** The lengths of the strings that were too large to be kept. */
+    private final Map<Key, Integer> forgotten = new HashMap<>(0);
+
     Programs.@Nullable Run result;
     List<Notice> expired = List.of();
     Growth growth = Growth.GROWS;
     long journalBytes;
     long heldBytes;
+    long renewedBytes;
     long wantedBytes;
     long highestRevision;
 
@@ -155,6 +161,10 @@ public final class LongRun extends WorkerHost implements WorkerTask {
     private void measure(Programs.Done done) {
         journalBytes = Programs.journalBytes(done.changed(), this::before);
         heldBytes = Programs.journalBytes(done.changed(), _ -> KvObject.ABSENT);
+        if (has(Feature.RENEWALS)) {
+            done.changed().forEach(this::recallIfRenewed);
+            renewedBytes = Programs.renewedBytes(done.changed(), this::before);
+        }
         if (has(Need.JUDGE_SHRINKING)) {
             growth = Shrinking.judge(request, effort, done.changed(), this::load, spill);
         } else if (Purpose.of(request.operation(), Purpose.PRODUCES) == Purpose.REMOVES) {
@@ -166,7 +176,20 @@ public final class LongRun extends WorkerHost implements WorkerTask {
         }
     }
 
-    /** The object before the run, if it is a page that the run has read. */
+    /** The run has not kept the large strings that it has read. A renewed one shares its bytes with the change. */
+    private void recallIfRenewed(Key key, KvObject changed) {
+        Sibling value = changed.latest();
+        Integer formerBytes = forgotten.get(key);
+        if (value != null && formerBytes != null && formerBytes == value.value().length) {
+            KvObject stored = Objects.requireNonNull(worker).read(key);
+            Sibling former = stored == null ? null : stored.latest();
+            if (stored != null && former != null && Renewal.holds(marks.shown(key, stored), changed)) {
+                objects.put(key, marks.shown(key, Renewal.of(value, former.hlc(), former.expiresAtMs())));
+            }
+        }
+    }
+
+    /** The object before the run, if it is a page that the run has read, or a string that it has renewed. */
     KvObject before(Key key) {
         return objects.getOrDefault(key, pages.getOrDefault(key, KvObject.ABSENT));
     }
@@ -202,6 +225,7 @@ public final class LongRun extends WorkerHost implements WorkerTask {
             effort.checkMemory();
         } else {
             lastString = new StoredObject(key, object);
+            forgotten.put(key, object.valueBytes());
         }
     }
 

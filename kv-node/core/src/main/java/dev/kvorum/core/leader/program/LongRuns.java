@@ -331,6 +331,10 @@ public final class LongRuns {
             lock.run = null;
             job.keep(run.effort);
             requests.load(job, missing);
+        } else if (run.renewedBytes > Programs.MAX_RENEWED_BYTES
+                && job.request().isJoinedWrite()) {
+            // Together they would be staged with their values.
+            job.answer(ReplyLimit.TOO_LARGE_TO_JOIN);
         } else if (run.effort.lacksMemory() && job.request().isJoinedWrite() && run.memoryBytes >= MAX_JOINED_BYTES) {
             job.answer(ReplyLimit.TOO_LARGE_TO_JOIN);
         } else if (run.effort.lacksMemory() && run.memoryBytes < LongRun.maxMemoryBytes(here)) {
@@ -578,8 +582,10 @@ public final class LongRuns {
         @Override
         public boolean makeReady() {
             SpilledPages spilled = run.spill.pages();
-            boolean isLarge =
-                    run.journalBytes > MAX_JOURNAL_BYTES || run.heldBytes > MAX_HELD_BYTES || !spilled.isEmpty();
+            long leftOutBytes = Math.min(run.renewedBytes, Programs.MAX_RENEWED_BYTES);
+            boolean isLarge = run.journalBytes - leftOutBytes > MAX_JOURNAL_BYTES
+                    || run.heldBytes - leftOutBytes > MAX_HELD_BYTES
+                    || !spilled.isEmpty();
             if (staging == null && isLarge && run.effort.isWide()) {
                 staging = journal.stage(
                         new Staging.Source(request.key(), done.changed(), spilled, Programs.receiptKey(request)));

@@ -34,8 +34,10 @@ import dev.kvorum.core.request.TransactionMessage.ListKeys;
 import dev.kvorum.core.request.TransactionMessage.Lock;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
 import dev.kvorum.core.request.TransactionMessage.WritePages;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -138,6 +140,9 @@ final class Attempt {
                 named.add(receipt);
             }
         }
+        if (convoy.mayWithhold && here.table().has(Feature.RENEWALS)) {
+            keys.withheld.addAll(WithheldStrings.onlyRenewed(convoy.members));
+        }
         keys.begin(named, lane.recentPages.of(convoy.first));
         beginLocking();
     }
@@ -208,7 +213,8 @@ final class Attempt {
             return false;
         }
         long resultBytes = run == null ? 0 : run.resultBytes;
-        boolean isLarge = keys.bytes + resultBytes > LONG_BYTES || keys.listedSteps > LONG_LISTED_STEPS;
+        boolean isLarge =
+                keys.bytes + keys.withheldBytes + resultBytes > LONG_BYTES || keys.listedSteps > LONG_LISTED_STEPS;
         if (isLarge || runs > LONG_RUNS || convoy.bounds.isWide()) {
             convoy.onLongProgress();
         }
@@ -286,6 +292,9 @@ final class Attempt {
         List<PageCopies.Wanted> copies = keys.copies.takeWanted();
         if (ended.killed >= 0) {
             convoy.members.get(ended.killed).answer(LongRun.KILLED);
+            convoy.restart();
+        } else if (ended.results.stream().anyMatch(result -> Programs.NEEDS_WITHHELD.equals(result.reply()))) {
+            convoy.mayWithhold = false;
             convoy.restart();
         } else if (ended.needsMore && !convoy.widen(ended.wantedBytes) && lacksNothing(ended)) {
             convoy.fail(Participant.tooLarge("keep", convoy.runBytes));
@@ -415,7 +424,7 @@ final class Attempt {
         private final ConvoyRun run;
         private final boolean needsRound;
 
-        /** The changes of the coordinator's slot go into the round of the decision, unless they must be staged. */
+        /** The changes of the coordinator's slot go into the round of the decision, unless staged or withheld. */
         private final Map<Key, KvObject> own = new LinkedHashMap<>();
 
         private final Map<Key, KvObject> prepared = new LinkedHashMap<>();
@@ -432,7 +441,8 @@ final class Attempt {
             this.needsRound = !run.changes.isEmpty()
                     || run.results.stream()
                             .anyMatch(result -> !result.reply().notices().isEmpty());
-            run.changes.forEach((key, object) -> (key.slot() == id.slot() ? own : prepared).put(key, object));
+            run.changes.forEach(
+                    (key, object) -> (key.slot() == id.slot() ? own : prepared).put(key, keys.toPrepare(key, object)));
         }
 
         void begin() {
@@ -445,7 +455,8 @@ final class Attempt {
                 return;
             }
             LockedKeys.Part ownPart = keys.parts.get(leadership.shard);
-            if (Changes.sizeBytes(own) > Participant.MAX_JOURNAL_BYTES) {
+            if (Changes.sizeBytes(own) > Participant.MAX_JOURNAL_BYTES
+                    || own.values().stream().anyMatch(Renewal::isWithheld)) {
                 prepared.putAll(own);
                 own.clear();
             } else if (needsRound && ownPart != null && ownPart.hasOwnSlot) {

@@ -34,6 +34,9 @@ final class Branch {
 
     long pinnedBytes;
 
+    /** The withheld strings of its intents that the commit has renewed so far. */
+    final Set<Key> renewed = new LinkedHashSet<>(0);
+
     /** The round of the latest change that it has shown. */
     long shownRound;
 

@@ -251,6 +251,9 @@ final class Convoys {
         /** False once guessed answers may have led an attempt past its limits. */
         boolean mayGuessAnswers = true;
 
+        /** False once a script has needed a string that the other steps only renew. */
+        boolean mayWithhold = true;
+
         Bounds bounds = Bounds.BRIEF;
         long runBytes = BRIEF_BYTES;
 

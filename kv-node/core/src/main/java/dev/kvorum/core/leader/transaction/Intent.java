@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The prepared changes of one attempt in one slot. It is stored as the attempt's id and the changes.
  *
- * @param changes if they are {@linkplain StagedChange staged}, only their commit record
+ * @param changes if they are {@linkplain StagedChange staged}, their commit record, followed by any withheld strings
  * @param staged the clients' keys among staged changes, for watches. A later leader's watches read them from the store
  */
 record Intent(AttemptId attempt, Map<Key, KvObject> changes, List<StoredObject> staged) {

@@ -17,12 +17,14 @@ import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -78,12 +80,19 @@ final class LockedKeys {
     final Map<Integer, Part> parts = new LinkedHashMap<>();
     final Map<Key, KvObject> objects = new HashMap<>();
     final Set<Integer> slots = new HashSet<>();
+
+    /** The keys whose large strings are not fetched. */
+    final Set<Key> withheld = new LinkedHashSet<>(0);
+
     final ListedKeys listed;
     final PageCopies copies;
     long bytes;
 
     /** The part of {@link #bytes} that listed names take. */
     long listedBytes;
+
+    /** The strings that participants have read and withheld. They take time, but no memory here. */
+    long withheldBytes;
 
     /** The work that participants have done for listings. */
     long listedSteps;
@@ -121,6 +130,13 @@ final class LockedKeys {
         return Objects.requireNonNull(parts.get(ring.shardOf(key.slot())));
     }
 
+    /** The object of a change as its participant gets it. */
+    KvObject toPrepare(Key key, KvObject changed) {
+        return !key.isHidden() && leadership.here.table().has(Feature.RENEWALS)
+                ? WithheldStrings.toPrepare(objects.getOrDefault(key, KvObject.ABSENT), changed)
+                : changed;
+    }
+
     void onCopied(PageCopy copy) {
         objects.put(copy.anchor, copy.lockedAnchor());
         copies.onMade(copy.wanted, copy.random);
@@ -137,7 +153,8 @@ final class LockedKeys {
     /** Wants the named keys, and after them those of the likely pages that lie in their slots. */
     void begin(Set<Key> named, List<Key> likely) {
         named.forEach(key -> slots.add(key.slot()));
-        List<Key> all = new ArrayList<>(named);
+        List<Key> all = new ArrayList<>(withheld);
+        named.stream().filter(key -> !withheld.contains(key)).forEach(all::add);
         for (Key page : likely) {
             if (slots.contains(page.slot())) {
                 readAhead.computeIfAbsent(page.slot(), _ -> new ArrayList<>()).add(page);
@@ -203,7 +220,9 @@ final class LockedKeys {
     /** The request for the part's next keys; or if it lacks none, for the next page of a listing. */
     TransactionMessage request(Part part, Lock lock) {
         if (!lock.keys().isEmpty()) {
-            return lock;
+            int first = (int) lock.keys().stream().takeWhile(withheld::contains).count();
+            return new Lock(
+                    lock.attempt(), lock.slots(), lock.stamp(), lock.ageMs(), lock.isShared(), lock.keys(), first);
         }
         Listing listing = part.toList.element();
         return new ListKeys(lock, listing.filter, listing.time == 0 ? begunTime : listing.time, listing.next);
@@ -232,6 +251,7 @@ final class LockedKeys {
         for (int at = 0; at < locked.objects().size(); at++) {
             objects.put(part.wanted.get(at), locked.objects().get(at));
             bytes += locked.objects().get(at).aboutBytes();
+            withheldBytes += Renewal.withheldBytes(locked.objects().get(at));
         }
         part.wanted.subList(0, locked.objects().size()).clear();
         if (!part.lacksNothing()) {

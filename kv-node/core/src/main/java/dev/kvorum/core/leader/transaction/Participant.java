@@ -35,10 +35,10 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -168,7 +168,7 @@ final class Participant {
                 return;
             }
         }
-        show(job, branch, lock.keys());
+        show(job, branch, lock);
     }
 
     void onList(LeaderRequest job, ListKeys list) {
@@ -214,7 +214,8 @@ final class Participant {
         });
     }
 
-    private void show(LeaderRequest job, Branch branch, List<Key> keys) {
+    private void show(LeaderRequest job, Branch branch, Lock lock) {
+        List<Key> keys = lock.keys();
         List<KvObject> objects = new ArrayList<>(keys.size());
         List<Key> missing = new ArrayList<>(0);
         long bytes = 0;
@@ -223,7 +224,7 @@ final class Participant {
             if (object == null) {
                 missing.add(keys.get(at));
             } else if (missing.isEmpty()) {
-                objects.add(object);
+                objects.add(at < lock.withheld() ? Renewal.withheld(object) : object);
                 bytes += object.heapBytes();
             }
         }
@@ -345,9 +346,11 @@ final class Participant {
             confirm(job, changedRound, new Done(leadership.slots));
         } else if (branch.intents.stream().allMatch(this::canApply)) {
             long revision = leadership.clock.nextTime();
-            branch.intents.forEach(intent -> apply(intent, revision));
-            end(branch);
-            answerAfterNextRound(job);
+            if (renewsAll(job, branch, revision)) {
+                branch.intents.forEach(intent -> apply(intent, revision));
+                end(branch);
+                answerAfterNextRound(job);
+            }
         } else {
             job.answerAtOnce(Status.PENDING);
         }
@@ -357,6 +360,38 @@ final class Participant {
     private boolean canApply(Intent intent) {
         return !journal.hasAdoptedPatches()
                 && (intent.commitRecord() == null || !longRuns.keepsSlotFrom(intent.key(), Long.MIN_VALUE));
+    }
+
+    /**
+     * Rule N5. Returns false if the request waits for withheld strings. Those that do not fit into memory together are
+     * renewed in several rounds, while the intents keep their locks.
+     */
+    private boolean renewsAll(LeaderRequest job, Branch branch, long revision) {
+        Map<Key, KvObject> loaded = new LinkedHashMap<>(0);
+        List<Key> missing = new ArrayList<>(0);
+        for (Intent intent : branch.intents) {
+            intent.changes().forEach((key, object) -> {
+                if (Renewal.isWithheld(object) && !branch.renewed.contains(key)) {
+                    KvObject stored = job.show(key);
+                    if (stored == null) {
+                        missing.add(key);
+                    } else {
+                        loaded.compute(key, (_, _) -> WithheldStrings.restored(stored, object));
+                    }
+                }
+            });
+        }
+        if (!missing.isEmpty() && !Requests.hasLoadedEnough(job)) {
+            requests.load(job, missing);
+            return false;
+        }
+        change(loaded, revision);
+        branch.renewed.addAll(loaded.keySet());
+        if (!missing.isEmpty()) {
+            job.keys.reset();
+            job.become(RequestState.ROOM);
+        }
+        return missing.isEmpty();
     }
 
     private void apply(Intent intent, long revision) {
@@ -377,8 +412,11 @@ final class Participant {
     }
 
     private void change(Map<Key, KvObject> changes, long revision) {
-        changes.forEach((key, object) ->
-                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT));
+        changes.forEach((key, object) -> {
+            if (!Renewal.isWithheld(object)) {
+                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT);
+            }
+        });
     }
 
     /** Rule T8. */
@@ -528,6 +566,9 @@ final class Participant {
         private final ArrayDeque<Map<Key, KvObject>> toStage = new ArrayDeque<>(0);
         private @Nullable Staging staging;
 
+        /** They are never staged, because only the commit completes them. */
+        private final Map<Key, KvObject> withheld = new LinkedHashMap<>(0);
+
         /** The slots whose anchors are not published yet. They wait together, or each would cost a round of its own. */
         private final ArrayDeque<Written> written = new ArrayDeque<>(0);
 
@@ -537,8 +578,12 @@ final class Participant {
             this.growth = prepare.growth();
             for (Map<Key, KvObject> ofSlot :
                     Changes.grouped(prepare.changes(), Key::slot).values()) {
+                Map<Key, KvObject> renewals = WithheldStrings.takeFrom(ofSlot);
+                withheld.putAll(renewals);
+                unstagedBytes += Changes.sizeBytes(renewals);
                 long bytes = Changes.sizeBytes(ofSlot);
                 if (bytes <= SMALL_BYTES || journal.hasRecordsUpTo(MAX_JOURNAL_BYTES - unstagedBytes - bytes)) {
+                    ofSlot.putAll(renewals);
                     intents.add(new Intent(branch.attempt, ofSlot, List.of()));
                     unstagedBytes += bytes;
                 } else {
@@ -549,7 +594,7 @@ final class Participant {
 
         /** Returns true once it has voted or refused. After a refusal, the coordinator aborts the attempt. */
         boolean goOn() {
-            if (branch.hasEnded) {
+            if (branch.hasEnded || hasExpiredString()) {
                 job.answerAtOnce(Status.ABORTED);
             } else if (unstagedBytes > MAX_UNSTAGED_BYTES) {
                 job.answer(tooLarge("change in the small values of each shard", MAX_UNSTAGED_BYTES));
@@ -559,6 +604,11 @@ final class Participant {
                 job.answer(why);
             }
             return job.isAnswered() || job.state() != RequestState.OFFERING;
+        }
+
+        private boolean hasExpiredString() {
+            return !withheld.isEmpty()
+                    && WithheldStrings.anyHasExpired(withheld, Hlc.millis(leadership.clock.nextTime()));
         }
 
         @Override
@@ -604,7 +654,14 @@ final class Participant {
                     .filter(change -> !change.getKey().isHidden())
                     .map(change -> new StoredObject(change.getKey(), change.getValue()))
                     .toList();
-            return new Intent(branch.attempt, Collections.singletonMap(commit.key(), commit.object()), ofClients);
+            Map<Key, KvObject> changes = new LinkedHashMap<>(2);
+            changes.put(commit.key(), commit.object());
+            withheld.forEach((key, object) -> {
+                if (key.slot() == commit.key().slot()) {
+                    changes.put(key, object);
+                }
+            });
+            return new Intent(branch.attempt, changes, ofClients);
         }
 
         /** Rule T1. */

@@ -46,6 +46,7 @@ import dev.kvorum.core.lane.ReplicationMessage.KeepHint;
 import dev.kvorum.core.lane.ReplicationMessage.NotHome;
 import dev.kvorum.core.lane.ReplicationMessage.PageAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.PageRequest;
+import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.Probe;
 import dev.kvorum.core.lane.ReplicationMessage.ProbeAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
@@ -570,6 +571,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
                         replica.onRead(from, hashed.read());
                     }
                 }
+                case PatchedWrite patched -> replica.onPatchedWrite(from, patched);
                 case Same same -> {
                     coordinator.onSame(from, same);
                     leaders.journals.onSame(from, same);
@@ -614,7 +616,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
                 case WriteReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
                 case ReadReplica ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
                 case HashedWrite ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
-                case HashedRead ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
+                case HashedRead _, PatchedWrite _ -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
                 case Forward forward -> coordinator.onForward(from, forward);
                 case PageRequest ignored -> replica.refuse(from, message.id(), Reason.NOT_COMPLETE);
                 case Probe probe -> links.onProbe(from, probe);

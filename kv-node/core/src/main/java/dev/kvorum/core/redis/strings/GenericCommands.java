@@ -68,7 +68,7 @@ public final class GenericCommands {
     /** What {@code TYPE} calls this kind. */
     public static String typeOf(Kind kind) {
         return switch (kind) {
-            case BYTES, JSON, COUNTER, CHUNKED -> "string";
+            case BYTES, JSON, COUNTER, CHUNKED, WITHHELD -> "string";
             case LIST -> "list";
             case MAP -> "hash";
             case SET -> "set";

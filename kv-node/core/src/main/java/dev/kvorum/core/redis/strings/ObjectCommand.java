@@ -70,7 +70,7 @@ final class ObjectCommand {
     /** What Redis shows if its thresholds for compact encodings are 0, which is how {@code CONFIG GET} shows them. */
     private static String encodingOf(Kind kind) {
         return switch (kind) {
-            case BYTES, JSON, COUNTER, CHUNKED, TOMBSTONE -> "raw";
+            case BYTES, JSON, COUNTER, CHUNKED, WITHHELD, TOMBSTONE -> "raw";
             case LIST -> "quicklist";
             case MAP, SET -> "hashtable";
             case SORTED_SET -> "skiplist";
