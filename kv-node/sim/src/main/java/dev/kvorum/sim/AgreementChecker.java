@@ -1,16 +1,22 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.Detail;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.RangeHash;
 import dev.kvorum.core.lane.ReplicationMessage.ReadAnswer;
 import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
+import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Sibling;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import java.util.HashMap;
@@ -35,6 +41,12 @@ final class AgreementChecker {
     static ReplicationMessage plain(ReplicationMessage message) {
         return switch (message) {
             case HashedWrite hashed -> hashed.write();
+            case PatchedWrite(long id, long epoch, Patch renewal, int remainingMs) -> {
+                // They look only at its revision.
+                var any = Sibling.tombstone(new Dot(0, renewal.revision()), renewal.revision(), new byte[0]);
+                yield new WriteReplica(
+                        id, epoch, renewal.key(), KvObject.ABSENT.overwriteAll(any), Durability.FSYNC, remainingMs);
+            }
             case HashedRead hashed -> hashed.read();
             case Same same -> new ReadAnswer(same.id(), same.epoch(), 0, null);
             default -> message;

@@ -55,6 +55,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "messages",
             "pages",
             "groups",
+            "renewals",
             "eviction",
             "backup",
             "connection",
@@ -122,7 +123,8 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         boolean isOfLeaders = scenario == Scenario.LEADER || scenario == Scenario.COUNTS;
         return switch (isOfLeaders && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
-            case RECEIPTS, REMOVAL, CLOCK, GROUPS, TRANSACTIONS, DATABASES, LISTINGS, COPIES -> Healing.all(dice);
+            case RECEIPTS, REMOVAL, CLOCK, GROUPS, RENEWALS, TRANSACTIONS, DATABASES, LISTINGS, COPIES ->
+                Healing.all(dice);
 
             case LEADER, WATCH, TRACKING, EXPIRY, MESSAGES -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
             case HINTS -> Healing.hintsAlone(dice);

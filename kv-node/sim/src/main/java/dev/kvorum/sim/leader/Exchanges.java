@@ -9,6 +9,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
+import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import dev.kvorum.core.ring.Key;
@@ -21,6 +22,7 @@ import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.load.LeaderRequests;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.World;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
@@ -122,6 +124,25 @@ final class Exchanges {
     private Words elsewhere(List<Words> commands) {
         boolean reads = request(commands).operation().onlyReads() || dice.chance(500);
         return Words.of(reads ? "EXISTS" : "INCR", dice.pick(COORDINATORS));
+    }
+
+    /** Applies a plain write, as the server does for {@code EXPIRE}, and tells whether its condition was met. */
+    void write(Key key, Operation.Write write, Consumer<Boolean> then) {
+        List<Step> steps = new ArrayList<>(List.of(new Step(key, write)));
+        if (world.isCrossSlot() && dice.chance(700)) {
+            var other = new Step(requests.key(dice.pick(COORDINATORS)), new Operation.Add(1));
+            steps.add(dice.below(2), other);
+        }
+        int place = steps.getFirst().key().equals(key) ? 0 : 1;
+        var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+        new Exchange(requests.of(steps.getFirst().key(), program), "write " + key) {
+            @Override
+            void onReply(ClientReply reply) {
+                if (reply instanceof ClientReply.Ran ran) {
+                    end(() -> then.accept(ran.steps().get(place) instanceof ClientReply.Written));
+                }
+            }
+        }.attempt();
     }
 
     /** Puts a string whose chunks were sent. It is given up if the leader says that they have expired. */

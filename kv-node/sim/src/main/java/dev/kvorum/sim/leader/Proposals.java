@@ -8,6 +8,7 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.leader.journal.StagedChange;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,8 +34,10 @@ final class Proposals {
 
     /** Notes an object to which later patches may apply. */
     void remember(Key key, KvObject object) {
-        if (key.isHidden()) {
+        if (key.isHidden() || object.valueBytes() >= Renewal.MIN_BYTES) {
             pages.put(new Version(key, object.highestHlc()), object);
+        }
+        if (key.isHidden()) {
             object.live(0).forEach(value -> firstValues.putIfAbsent(key, value.value()));
         }
     }

@@ -56,6 +56,10 @@ final class QueueClients {
     }
 
     void begin() {
+        if (onlyRenews()) {
+            beginRenewals();
+            return;
+        }
         if (fields != null) {
             fields.begin();
         }
@@ -75,6 +79,20 @@ final class QueueClients {
             group = new GroupClients(exchanges, dice.split());
             group.begin();
         }
+        if (area == Area.NONE && dice.chance(400)) {
+            beginRenewals();
+        }
+    }
+
+    private void beginRenewals() {
+        for (int client = 0; client < 3; client++) {
+            new RenewalClient(exchanges, "{q}page" + client, dice.split()).begin();
+        }
+    }
+
+    /** The other clients would only make the search for such a bug slower. */
+    private boolean onlyRenews() {
+        return world.settings().flaws().area() == Area.RENEWALS;
     }
 
     void stop() {
@@ -135,6 +153,9 @@ final class QueueClients {
         }
         Patience patience = new Patience(world.schedule(), 120_000_000, () -> {});
         patience.until("all commands are answered (L6)", STEP_US, exchanges::areAllAnswered);
+        if (onlyRenews()) {
+            return;
+        }
         // After restarts only a sweep finds the orphan lists, and that needs all replicas.
         if (replicas.size() == row.replicas().size()) {
             if (fields != null) {

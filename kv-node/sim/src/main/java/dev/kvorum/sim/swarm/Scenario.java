@@ -172,6 +172,7 @@ public enum Scenario {
         boolean hasOwnBuckets = this == COUNTS || this == CLEARS || usualOf(seed, flaws) == CACHE;
         return this == TRANSACTIONS
                 || needsTransactions(flaws)
+                || (flaws.area() == WorldSettings.Area.RENEWALS && seed % 2 == 0)
                 || (isPicked && flaws.equals(WorldSettings.Flaws.NONE) && !hasOwnBuckets);
     }
 

@@ -58,7 +58,8 @@ public record Healing(
             Feature.LONG_PROGRAMS,
             Feature.SPILLING,
             Feature.HELD_REPLIES,
-            Feature.REPLY_ROOM);
+            Feature.REPLY_ROOM,
+            Feature.RENEWALS);
 
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 

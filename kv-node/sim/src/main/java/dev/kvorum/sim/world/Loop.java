@@ -33,6 +33,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.turn.Scheduler;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.sim.engine.Costs;
 import dev.kvorum.sim.engine.Violation;
 import java.util.ArrayList;
@@ -360,6 +361,11 @@ public final class Loop implements LaneLoop.Shell {
         } else {
             witness(store.key(), store.object());
         }
+        Violation.unless(
+                !store.keepsValue() || Renewal.holds(node.disk().newest(store.key()), store.object()),
+                "L17: %s stores a head of %s without its value",
+                node,
+                store.key());
         world.tell(node, () -> "store " + store.storeId() + " " + store.key() + " = " + store.object());
         node.disk()
                 .submit(new Disk.Write(

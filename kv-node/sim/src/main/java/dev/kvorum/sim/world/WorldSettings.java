@@ -78,6 +78,7 @@ public record WorldSettings(
         TRACKING,
         EXPIRY,
         GROUPS,
+        RENEWALS,
         MESSAGES,
         TRANSACTIONS,
         DATABASES,
