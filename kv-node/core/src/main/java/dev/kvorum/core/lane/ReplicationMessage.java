@@ -37,10 +37,12 @@ public sealed interface ReplicationMessage {
                 new ReadReplica(id, epoch, key, detail, left(remainingMs, ageMs));
             case HashedWrite(WriteReplica write, long slotHash, long hashChange, int deletedBytes) ->
                 new HashedWrite((WriteReplica) write.aged(ageMs), slotHash, hashChange, deletedBytes);
+            case WriteByReference(HashedWrite hashed, long digest) ->
+                new WriteByReference((HashedWrite) hashed.aged(ageMs), digest);
             case HashedRead(ReadReplica read, long slotHash, var shard) ->
                 new HashedRead((ReadReplica) read.aged(ageMs), slotHash, shard);
-            case PatchedWrite(long id, long epoch, Patch renewal, int remainingMs) ->
-                new PatchedWrite(id, epoch, renewal, left(remainingMs, ageMs));
+            case PatchedWrite(long id, long epoch, Patch renewal, Durability durability, int remainingMs) ->
+                new PatchedWrite(id, epoch, renewal, durability, left(remainingMs, ageMs));
             case Same _, Forwarded _, WriteAck _, ReadAnswer _, OfLeader _ -> this;
             case Refused ignored -> this;
             case NotHome ignored -> this;
@@ -184,13 +186,41 @@ public sealed interface ReplicationMessage {
         public long id() {
             return write.id();
         }
+
+        public HashedWrite with(KvObject object) {
+            var other =
+                    new WriteReplica(id(), write.epoch(), write.key(), object, write.durability(), write.remainingMs());
+            return new HashedWrite(other, slotHash, hashChange, deletedBytes);
+        }
+    }
+
+    /**
+     * A leader's write of an object that the replica has in its journal. Needs feature level 21. A replica that does
+     * not find the object there refuses with {@link Refused.Reason#NOT_COMPLETE}, and then gets it whole.
+     *
+     * @param hashed has {@link KvObject#ABSENT} in place of the object
+     */
+    record WriteByReference(HashedWrite hashed, long digest) implements Agreeing {
+        public static WriteByReference of(HashedWrite whole) {
+            return new WriteByReference(whole.with(KvObject.ABSENT), whole.write().object().digest());
+        }
+
+        @Override
+        public long id() {
+            return hashed.id();
+        }
+
+        public Key key() {
+            return hashed.write().key();
+        }
     }
 
     /**
      * Publishes a renewal without its value. It is answered like a {@link WriteReplica}, and refused as {@code
      * NOT_COMPLETE} by a replica that needs the whole object. Needs {@link dev.kvorum.core.ring.Feature#RENEWALS}.
      */
-    record PatchedWrite(long id, long epoch, Patch renewal, int remainingMs) implements Agreeing {}
+    record PatchedWrite(long id, long epoch, Patch renewal, Durability durability, int remainingMs)
+            implements Agreeing {}
 
     /**
      * A read that a replica with the same hash of the slot can answer with {@link Same}.

@@ -105,9 +105,12 @@ public enum Feature {
 
     /** A new expiry of a large value is sent and stored without the value. */
     RENEWALS(21),
-
-    /** A leader's publication names an object, which the replica takes from its own copy of the journal. */
-    PUBLICATION_BY_REFERENCE(21);
+    /** A link carries the text of a script or library once, and from then on its number. */
+    TEXTS_OF_LINKS(21),
+    /** A leader's publication or commit names an object, which the replica takes from its own copy of the journal. */
+    PUBLICATION_BY_REFERENCE(21),
+    /** A leader's writes for which no client waits share the sync of a later write. */
+    DEFERRED_SYNCS(21);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 21;

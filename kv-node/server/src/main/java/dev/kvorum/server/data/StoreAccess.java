@@ -149,6 +149,11 @@ final class StoreAccess {
                 : change;
     }
 
+    void syncDeferred() {
+        storage.hurry();
+        wakeSoon();
+    }
+
     void drop(ReplicationEffect.Drop drop) {
         new SlotDeletion(drop, cache, loop).begin(storage);
     }

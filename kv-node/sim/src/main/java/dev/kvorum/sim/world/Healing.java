@@ -61,6 +61,9 @@ public record Healing(
             Feature.REPLY_ROOM,
             Feature.RENEWALS);
 
+    /** Runs without these empty their journals sooner, so that new leaders depend more on the stores. */
+    static final List<Feature> OF_LEVEL_21 = List.of(Feature.PUBLICATION_BY_REFERENCE, Feature.DEFERRED_SYNCS);
+
     public static final Healing LEAST = new Healing(EnumSet.noneOf(Feature.class), RepairLimits.STANDARD, false, 0);
 
     private Healing(EnumSet<Feature> features, RepairLimits limits, boolean sloppy, int streamsFrom) {
@@ -144,6 +147,10 @@ public record Healing(
         if (agrees) {
             drawn.add(Feature.SLOT_AGREEMENT);
         }
+        if (isDrawn) {
+            drawn.removeAll(OF_LEVEL_21);
+            drawn.addAll(dice.chance(750) ? OF_LEVEL_21 : List.of());
+        }
         if (agrees && flaws.area() == WorldSettings.Area.NONE) {
             // These runs also have the empty key and a long one.
             drawn.add(Feature.LARGE_VALUES);
@@ -186,6 +193,7 @@ public record Healing(
     public Healing withoutFailover() {
         EnumSet<Feature> fewer = features.clone();
         OF_LEADERS.forEach(fewer::remove);
+        OF_LEVEL_21.forEach(fewer::remove);
         return new Healing(fewer, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, leastLevel);
     }
 

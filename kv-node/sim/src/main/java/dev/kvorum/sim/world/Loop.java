@@ -94,7 +94,8 @@ public final class Loop implements LaneLoop.Shell {
         data.machines().forEach(machine -> machine.paceBy(background));
         data.machines().forEach(machine -> machine.chargeTo(workers));
         data.chargeTo(workers);
-        if (world.settings().flaws().equals(WorldSettings.Flaws.NONE)) { // no planted bug needs spent turns
+        // No planted bug needs spent turns.
+        if (world.settings().flaws().equals(WorldSettings.Flaws.NONE) && !world.isSteady()) {
             var turns = new SpentTurns(node, new SplittableRandom(begunMs + number), this::step);
             data.machines().forEach(machine -> machine.scheduleBy(turns));
         }
@@ -291,6 +292,7 @@ public final class Loop implements LaneLoop.Shell {
 
     @Override
     public void perform(ReplicationEffect effect) {
+        world.witness().onEffect(effect);
         switch (effect) {
             case ReplicationEffect.Send(var to, ReplicationMessage message) -> send(to, message);
             case ReplicationEffect.Reply reply -> world.witness().onReply(node, reply.reply());
@@ -306,6 +308,7 @@ public final class Loop implements LaneLoop.Shell {
                 node.later(node.disk().readUs() + 20 + world.witness().delayUs(scan), () -> scan(scan));
             case ReplicationEffect.WriteNotes write -> node.disk().notes.write(write, this::step);
             case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
+            case ReplicationEffect.SyncDeferred _ -> node.disk().endDeferral();
             case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
             case ReplicationEffect.Resume(long id) -> node.later(50, () -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.RunOnWorker(long id, var task) ->
@@ -461,7 +464,9 @@ public final class Loop implements LaneLoop.Shell {
         if (node.links().reaches(peer, to)) {
             clocks.before(to, message, node.broker().clock(), node.broker());
             world.costs().onSent(node.index(), Costs.Part.LANES, 1, 0);
-            frames[peer].add(message);
+            int formerBytes = frames[peer].sizeBytes();
+            frames[peer].add(message, node.links().texts(peer, number));
+            world.witness().onEncoded(message, frames[peer].sizeBytes() - formerBytes);
             unsent.set(peer);
         }
     }

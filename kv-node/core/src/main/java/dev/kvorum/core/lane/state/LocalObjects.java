@@ -119,6 +119,7 @@ public final class LocalObjects {
 
         boolean ended;
         int keptBytes;
+        boolean isDeferred;
 
         Submitted(Key key, KvObject object) {
             this.key = key;
@@ -364,6 +365,14 @@ public final class LocalObjects {
             }
             newest.looks.add(look);
             parkedLooks++;
+            hurry(newest);
+        }
+    }
+
+    private void hurry(Submitted awaited) {
+        if (awaited.isDeferred) {
+            awaited.isDeferred = false;
+            here.emit(new ReplicationEffect.SyncDeferred());
         }
     }
 
@@ -388,6 +397,7 @@ public final class LocalObjects {
         Submitted entry = new Submitted(store.key(), store.object());
         entry.keptBytes = store.keepsValue() ? store.object().valueBytes() : 0;
         keptBytes += entry.keptBytes;
+        entry.isDeferred = store.durability() == Durability.DEFERRED;
         entry.afters.add(after);
         openAfters++;
         submitted.put(store.storeId(), entry);
@@ -424,7 +434,7 @@ public final class LocalObjects {
      * yet. The object is written again only if an earlier write to the disk was not synced or failed.
      */
     public void whenDurable(Key key, KvObject object, Durability durability, AfterStore after) {
-        if (durability == Durability.FSYNC && newestUnsynced != 0) {
+        if (durability != Durability.OS && newestUnsynced != 0) {
             store(key, object, object, durability, after);
             return;
         }
@@ -434,6 +444,7 @@ public final class LocalObjects {
         } else {
             newest.afters.add(after);
             openAfters++;
+            hurry(newest);
         }
     }
 

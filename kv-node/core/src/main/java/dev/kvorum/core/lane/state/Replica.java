@@ -140,7 +140,7 @@ public final class Replica {
             refuse(from, write.id(), Reason.NOT_COMPLETE);
         } else if (shows(from, write.id(), shard)) {
             var ack = new AfterStore.AckTo(from, write.id(), shard, write.epoch());
-            objects.modify(new Renewing(write.renewal(), here.nowMs() + write.remainingMs(), ack));
+            objects.modify(new Renewing(write, here.nowMs() + write.remainingMs(), ack));
         }
     }
 
@@ -431,11 +431,13 @@ public final class Replica {
     /** Makes the whole object of a renewal from this node's copy, and merges that like any other. */
     private final class Renewing implements LocalObjects.Task {
         private final Patch renewal;
+        private final Durability durability;
         private final long deadlineMs;
         private final AfterStore.AckTo ack;
 
-        Renewing(Patch renewal, long deadlineMs, AfterStore.AckTo ack) {
-            this.renewal = renewal;
+        Renewing(PatchedWrite write, long deadlineMs, AfterStore.AckTo ack) {
+            this.renewal = write.renewal();
+            this.durability = write.durability();
             this.deadlineMs = deadlineMs;
             this.ack = ack;
         }
@@ -451,7 +453,7 @@ public final class Replica {
             if (renewed.highestHlc() < renewal.revision()) {
                 refuse(ack.node(), ack.id(), Reason.NOT_COMPLETE);
             } else {
-                apply(new Merge(key(), renewed, Durability.FSYNC, deadlineMs, ack), own);
+                apply(new Merge(key(), renewed, durability, deadlineMs, ack), own);
             }
         }
 

@@ -66,7 +66,7 @@ public final class Journals {
         if (publication != null && refused.reason() == Refused.Reason.BEFORE_HORIZON) {
             publication.onBeforeHorizon(from);
         } else if (publication != null && refused.reason() == Refused.Reason.NOT_COMPLETE) {
-            publication.onIncomplete(from);
+            publication.onNotFound(from);
         }
     }
 

@@ -14,6 +14,7 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Growth;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -249,7 +250,7 @@ public final class ShardJournal {
     }
 
     /**
-     * Puts an object of an accepted offer, or of an intent that commits, into the next round, and returns that round.
+     * Puts an object of an accepted offer into the next round, and returns that round.
      *
      * @param former the object that it replaces, if the key is not held
      */
@@ -257,9 +258,33 @@ public final class ShardJournal {
         return keys.change(stored, former);
     }
 
+    /** The same for an object of an intent, which must be deleted in the same round. */
+    public long commit(StoredObject stored) {
+        long round = change(stored, KvObject.ABSENT);
+        if (stored.object().valueBytes() > rounds.room.repeatedBytes()
+                && here.table().has(Feature.PUBLICATION_BY_REFERENCE)) {
+            rounds.onCommitted(stored.key());
+        }
+        return round;
+    }
+
     /** Asks for another round, and returns its number. */
     public long want() {
         return rounds.want();
+    }
+
+    /** Makes changes for which no client waits, so the sync of their round may be deferred (rule 31). */
+    public void withoutHurry(Runnable changes) {
+        if (journals.listeners.stream().anyMatch(each -> each.awaitsChanges(leadership.shard))) {
+            changes.run();
+        } else {
+            rounds.withoutHurry(changes);
+        }
+    }
+
+    /** A client waits for this round, which may have been deferred. */
+    public void hurry(long round) {
+        rounds.hurry(round);
     }
 
     /** Rule 24. */
@@ -288,6 +313,7 @@ public final class ShardJournal {
         return () -> {
             if (listener.oldestIntentRound().orElse(Long.MAX_VALUE) > askedRound) {
                 awaited[0] = Math.min(awaited[0], rounds.isWanted() ? sent() + 1 : sent());
+                rounds.hurry(awaited[0]);
             }
             return decided() >= awaited[0];
         };
@@ -376,6 +402,7 @@ public final class ShardJournal {
         if (rounds.isNextDue()) {
             proposer.propose(List.of());
         }
+        publishing.hurryIfAwaited();
     }
 
     public void onTick() {
@@ -413,6 +440,9 @@ public final class ShardJournal {
 
         /** Replicas drop published objects with the next round. If no write causes one for so long, it is empty. */
         private static final int TRIM_AFTER_MS = 500;
+
+        /** The same at feature level 21. At 100 writes a second on 256 shards, few then cause a further round. */
+        private static final int TRIM_LATE_AFTER_MS = 5_000;
         /** A larger journal is emptied at once, because the replicas keep it in memory. */
         private static final int TRIM_AT_ONCE_BYTES = 64 << 10;
 
@@ -423,14 +453,16 @@ public final class ShardJournal {
 
         /** @param ancestors what the first round of a term builds on; empty for the others */
         void propose(List<Journal.Ancestor> ancestors) {
+            boolean isUrgent = rounds.isNextUrgent() || rounds.sent() == 0;
+            Durability durability = isUrgent ? leadership.urgent() : leadership.deferred();
             Round round = rounds.closeNext();
             round.senders = completions.forRound();
             boolean mayBePartial = round.number > 1 && here.table().has(Feature.PARTIAL_ROUNDS);
             List<Patch> patches = mayBePartial ? patches(round) : adopted.patchesFor(round);
-            if (mayBePartial && (!patches.isEmpty() || !isWorthRepeating(round))) {
-                proposePart(round, patches);
+            if (mayBePartial && (!patches.isEmpty() || round.hasObjectsOfIntents() || !isWorthRepeating(round))) {
+                proposePart(round, patches, durability);
             } else {
-                proposeWhole(round, patches, ancestors);
+                followers.propose(whole(round, patches, ancestors), durability);
             }
             rounds.onSent(round);
             sentMs = here.nowMs();
@@ -469,7 +501,7 @@ public final class ShardJournal {
             return rounds.room.heldBytes() - round.bytes <= rounds.room.repeatedBytes() && adopted.isEmpty();
         }
 
-        private void proposePart(Round round, List<Patch> patches) {
+        private void proposePart(Round round, List<Patch> patches, Durability durability) {
             List<StoredObject> objects = new ArrayList<>(round.changes.size() - patches.size());
             for (Round.Change change : round.changes.values()) {
                 if (!change.isPatch) {
@@ -480,23 +512,26 @@ public final class ShardJournal {
                     new Journal(leadership.term, round.number, round.time, objects, List.of(), round.senders, patches);
             PartialRound part = PartialRound.of(changes, rounds.published());
             rounds.resize(round, part.changes().length);
-            followers.propose(part);
+            CommitReferences references = round.hasObjectsOfIntents()
+                    ? CommitReferences.of(changes, part.published(), round::isInIntent)
+                    : null;
+            followers.propose(part, references, durability);
         }
 
-        private void proposeWhole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
+        private Journal whole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
             List<StoredObject> objects = rounds.repeatAll();
             rounds.resize(round, rounds.room.heldBytes() + (patches.isEmpty() ? 0 : adopted.sizeBytes()));
             var whole =
                     new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches);
-            followers.propose(renewals == null ? whole : renewals.compact(whole));
+            return renewals == null ? whole : renewals.compact(whole);
         }
 
         void onTick() {
             boolean hasShrunk = sentBytes > 0 || (hasSentRecords && completions.isEmpty());
             long freedBytes = sentBytes + (completions.isEmpty() ? sentRecordBytes : 0);
-            boolean isEmpty = rounds.isEmpty();
-            if (hasShrunk && isEmpty && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= TRIM_AFTER_MS)) {
-                rounds.want();
+            int waitMs = here.table().has(Feature.DEFERRED_SYNCS) ? TRIM_LATE_AFTER_MS : TRIM_AFTER_MS;
+            if (hasShrunk && rounds.isEmpty() && (freedBytes > TRIM_AT_ONCE_BYTES || here.nowMs() - sentMs >= waitMs)) {
+                rounds.withoutHurry(rounds::want);
             }
         }
     }

@@ -243,6 +243,9 @@ final class Participant {
             }
         }
         branch.shownRound = Math.max(branch.shownRound, job.round());
+        if (branch.isShared) {
+            journal.hurry(branch.shownRound);
+        }
         if (!branch.isShared && lane.pinnedBytes + job.keys.bytes() <= MAX_PINNED_BYTES) {
             lane.pinnedBytes += job.keys.bytes();
             branch.pinnedBytes += job.keys.bytes();
@@ -345,14 +348,23 @@ final class Participant {
         if (branch == null || branch.intents.isEmpty()) {
             confirm(job, changedRound, new Done(leadership.slots));
         } else if (branch.intents.stream().allMatch(this::canApply)) {
-            long revision = leadership.clock.nextTime();
-            if (renewsAll(job, branch, revision)) {
-                branch.intents.forEach(intent -> apply(intent, revision));
-                end(branch);
-                answerAfterNextRound(job);
+            // A backup waits for the round, and so does a slot with a staged change.
+            if (isClosed() || branch.intents.stream().anyMatch(intent -> intent.commitRecord() != null)) {
+                commit(job, branch);
+            } else {
+                journal.withoutHurry(() -> commit(job, branch));
             }
         } else {
             job.answerAtOnce(Status.PENDING);
+        }
+    }
+
+    private void commit(LeaderRequest job, Branch branch) {
+        long revision = leadership.clock.nextTime();
+        if (renewsAll(job, branch, revision)) {
+            branch.intents.forEach(intent -> apply(intent, revision));
+            end(branch);
+            answerAfterNextRound(job);
         }
     }
 
@@ -385,7 +397,8 @@ final class Participant {
             requests.load(job, missing);
             return false;
         }
-        change(loaded, revision);
+        loaded.forEach((key, object) ->
+                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT));
         branch.renewed.addAll(loaded.keySet());
         if (!missing.isEmpty()) {
             job.keys.reset();
@@ -395,7 +408,11 @@ final class Participant {
     }
 
     private void apply(Intent intent, long revision) {
-        change(intent.changes(), revision);
+        intent.changes().forEach((key, object) -> {
+            if (!Renewal.isWithheld(object)) {
+                changedRound = journal.commit(at(revision, new StoredObject(key, object)));
+            }
+        });
         StoredObject commit = intent.commitRecord();
         if (commit != null) {
             journal.commitStaged(
@@ -406,17 +423,11 @@ final class Participant {
 
     /** Puts the changes of the coordinator's own slot into the next round, and frees their keys. */
     void commitOwnSlot(Branch branch, Map<Key, KvObject> changes) {
-        change(changes, leadership.clock.nextTime());
+        long revision = leadership.clock.nextTime();
+        changes.forEach((key, object) ->
+                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT));
         locks.release(branch, key -> key.slot() == branch.attempt.slot());
         endIfEmpty(branch);
-    }
-
-    private void change(Map<Key, KvObject> changes, long revision) {
-        changes.forEach((key, object) -> {
-            if (!Renewal.isWithheld(object)) {
-                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT);
-            }
-        });
     }
 
     /** Rule T8. */
