@@ -17,13 +17,17 @@ import java.util.Objects;
  */
 final class AdoptedRenewals {
 
+    private static final int MAX_WAIT_MS = 5_000;
+
+    private final long untilMs;
     private final Journal found;
     private final HeldKeys keys;
     private final List<Patch> renewals;
     private final Map<Key, Held> pinned = new LinkedHashMap<>(0);
     private int missing;
 
-    AdoptedRenewals(Journal found, HeldKeys keys) {
+    AdoptedRenewals(Journal found, HeldKeys keys, long nowMs) {
+        this.untilMs = nowMs + MAX_WAIT_MS;
         this.found = found;
         this.keys = keys;
         this.renewals = found.patches().stream().filter(Patch::isRenewal).toList();
@@ -39,6 +43,17 @@ final class AdoptedRenewals {
     /** The disk may have failed a load. */
     void onTick() {
         pinned.values().forEach(keys::loadIfMissing);
+    }
+
+    /** A load may need a merging voter, which waits for a rebuild, which waits for the first round (rule 12). */
+    boolean isOverdue(long nowMs) {
+        return nowMs >= untilMs;
+    }
+
+    /** Returns the journal as it is. Its renewals are then applied later, like the patches of pages. */
+    Journal takeUnapplied() {
+        pinned.values().forEach(keys::unpin);
+        return found;
     }
 
     boolean areLoaded() {

@@ -133,7 +133,7 @@ public final class ShardJournal {
     public void onPromised(NodeId from, Promised promised) {
         Journal found = election.onPromised(from, promised);
         if (found != null) {
-            renewals = new AdoptedRenewals(found, keys);
+            renewals = new AdoptedRenewals(found, keys, here.nowMs());
             adoptIfLoaded(renewals);
         }
     }
@@ -407,7 +407,11 @@ public final class ShardJournal {
 
     public void onTick() {
         // The first round is sent as soon as the election is won.
-        if (renewals != null) {
+        if (renewals != null && renewals.isOverdue(here.nowMs())) {
+            Journal found = renewals.takeUnapplied();
+            renewals = null;
+            adopt(found);
+        } else if (renewals != null) {
             renewals.onTick();
         } else if (rounds.sent() == 0) {
             election.onTick();
