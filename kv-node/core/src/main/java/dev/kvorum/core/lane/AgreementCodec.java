@@ -3,11 +3,13 @@ package dev.kvorum.core.lane;
 import dev.kvorum.core.lane.ReplicationMessage.Agreeing;
 import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.RangeHash;
 import dev.kvorum.core.lane.ReplicationMessage.Same;
 import dev.kvorum.core.lane.ReplicationMessage.Scope;
 import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.WireReader;
@@ -20,6 +22,7 @@ final class AgreementCodec {
     private static final int HASHED_WRITE = 26;
     private static final int HASHED_READ = 27;
     private static final int SAME = 28;
+    private static final int PATCHED_WRITE = 35;
     private static final int WRITE_BY_REFERENCE = 88;
 
     private AgreementCodec() {}
@@ -41,6 +44,10 @@ final class AgreementCodec {
                         hashed.read(), out.putByte(HASHED_READ).putLong(hashed.id()));
                 writeRange(hashed.shard(), out.putLong(hashed.slotHash()));
             }
+            case PatchedWrite(long id, long epoch, Patch renewal, Durability durability, int remainingMs) -> {
+                out.putByte(PATCHED_WRITE).putLong(id).putVar(epoch).putVar(remainingMs);
+                renewal.write(out.putEnum(durability));
+            }
             case Same(long id, long epoch, Scope scope) ->
                 out.putByte(SAME).putLong(id).putVar(epoch).putEnum(scope);
         }
@@ -53,6 +60,12 @@ final class AgreementCodec {
                 new WriteByReference(
                         readHashes(ReplicationCodec.readWriteReplica(id, in, _ -> KvObject.ABSENT), in), in.getLong());
             case HASHED_READ -> new HashedRead(ReplicationCodec.readReadReplica(id, in), in.getLong(), readRange(in));
+            case PATCHED_WRITE -> {
+                long epoch = in.getVar();
+                int remainingMs = (int) in.getVar();
+                Durability durability = in.getEnum(Durability.values());
+                yield new PatchedWrite(id, epoch, Patch.read(in), durability, remainingMs);
+            }
             case SAME -> new Same(id, in.getVar(), in.getEnum(Scope.values()));
             default -> LeaderCodec.read(kind, id, in);
         };

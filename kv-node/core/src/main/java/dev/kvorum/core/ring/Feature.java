@@ -103,6 +103,8 @@ public enum Feature {
     /** {@code FLUSHDB} hides the keys of a Redis bucket by a mark in each journal, and leaders delete them later. */
     CLEARING(20),
 
+    /** A new expiry of a large value is sent and stored without the value. */
+    RENEWALS(21),
     /** A link carries the text of a script or library once, and from then on its number. */
     TEXTS_OF_LINKS(21),
     /** A write across slots goes to the leader of its most common key, which need not be its first. */

@@ -12,6 +12,7 @@ import dev.kvorum.core.leader.journal.JournalRecords;
 import dev.kvorum.core.leader.journal.StagedChange;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.version.Renewal;
 import dev.kvorum.sim.engine.Violation;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,8 +45,10 @@ final class Proposals {
         if (JournalRecords.isRecord(key) && object.newest(0) != null) {
             records.put(key, object);
         }
-        if (key.isHidden()) {
+        if (key.isHidden() || object.valueBytes() >= Renewal.MIN_BYTES) {
             pages.put(new Version(key, object.highestHlc()), object);
+        }
+        if (key.isHidden()) {
             object.live(0).forEach(value -> firstValues.putIfAbsent(key, value.value()));
         }
     }

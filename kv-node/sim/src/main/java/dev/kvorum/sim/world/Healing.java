@@ -58,7 +58,8 @@ public record Healing(
             Feature.LONG_PROGRAMS,
             Feature.SPILLING,
             Feature.HELD_REPLIES,
-            Feature.REPLY_ROOM);
+            Feature.REPLY_ROOM,
+            Feature.RENEWALS);
 
     /** Runs without these empty their journals sooner, so that new leaders depend more on the stores. */
     static final List<Feature> OF_LEVEL_21 = List.of(Feature.PUBLICATION_BY_REFERENCE, Feature.DEFERRED_SYNCS);

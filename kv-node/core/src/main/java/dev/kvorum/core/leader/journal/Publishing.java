@@ -1,9 +1,11 @@
 package dev.kvorum.core.leader.journal;
 
 import dev.kvorum.core.command.Orphans;
+import dev.kvorum.core.lane.Patch;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HashedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.ReplicationMessage.WriteByReference;
 import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
@@ -136,9 +138,11 @@ final class Publishing {
     }
 
     void publish(Round.Change change, Round round) {
-        var pending = new Pending(change.stored, round, change.isPatch ? here.nowMs() + PATCHED_MS : 0);
+        // A renewal does not wait, or reads with R = 1 would miss a key that is still live.
+        boolean isPage = change.isPatch && change.stored.key().isHidden();
+        var pending = new Pending(change.stored, round, isPage ? here.nowMs() + PATCHED_MS : 0);
+        patchedMs = isPage ? here.nowMs() : patchedMs;
         pending.isInJournals = !change.isPatch;
-        patchedMs = change.isPatch ? here.nowMs() : patchedMs;
         if (isPaused) {
             withheld.merge(change.stored.key(), pending, this::joined);
         } else {
@@ -412,7 +416,7 @@ final class Publishing {
         private final boolean isInJournals;
         private int holders;
 
-        /** The replicas that have got only a reference to the object. */
+        /** The replicas that have got only a reference to the object, or its renewal. */
         private int referred;
 
         private int refusers;
@@ -478,6 +482,12 @@ final class Publishing {
             Held held = keys.get(key());
             if (held != null) {
                 held.noteStored(merged, here.hashes);
+            }
+            Patch renewal = Patch.renewing(key(), own, merged);
+            if (renewal != null && !isSent && here.table().has(Feature.RENEWALS)) {
+                referred = Majority.ALL;
+                send(new PatchedWrite(id, leadership.row.epoch(), renewal, durability, ANSWER_MS));
+                return;
             }
             WriteReplica write = write(merged, durability);
             if (!here.hashes.isKnown(key().slot())) {
