@@ -260,8 +260,7 @@ public final class ShardJournal {
 
     /** Follows the {@link #change} to an object of an intent, which must be deleted in the same round (rule 32). */
     public void onCommitted(Key key, KvObject object) {
-        if (object.valueBytes() > rounds.room.repeatedBytes()
-                && here.table().has(Feature.PUBLICATION_BY_REFERENCE)) {
+        if (object.valueBytes() > rounds.room.repeatedBytes() && here.table().has(Feature.PUBLICATION_BY_REFERENCE)) {
             rounds.onCommitted(key);
         }
     }
