@@ -119,7 +119,9 @@ final class Meter implements Witness {
                 records.add(
                         store.object().isAbsent() ? "removal" : store.key().isHidden() ? "hidden object" : "object",
                         1,
-                        store.key().bytes().length + store.object().encode().length);
+                        store.key().bytes().length
+                                + store.object().encode().length
+                                - (store.keepsValue() ? store.object().valueBytes() : 0));
             case ReplicationEffect.WriteNotes write -> write.notes().forEach(this::add);
             case ReplicationEffect.WriteJournals write -> write.notes().forEach(this::add);
             default -> {}
