@@ -208,8 +208,11 @@ final class Samples {
         var shard = new ReplicationMessage.RangeHash(new SlotRange(random.nextInt(64), 64), random.nextLong());
         var hashed =
                 new ReplicationMessage.HashedWrite(write, random.nextLong(), random.nextLong(), random.nextInt(999));
-        return switch (random.nextInt(4)) {
+        return switch (random.nextInt(5)) {
             case 0 -> hashed;
+            case 3 ->
+                new ReplicationMessage.PatchedWrite(
+                        id, epoch, new Patch(key(), epoch, epoch + 7, new byte[9]), synced(), random.nextInt(10_000));
             case 2 -> ReplicationMessage.WriteByReference.of(hashed);
             case 1 -> new ReplicationMessage.HashedRead(read, random.nextLong(), random.nextBoolean() ? shard : null);
             default -> new ReplicationMessage.Same(id, epoch, one(ReplicationMessage.Scope.values()));
