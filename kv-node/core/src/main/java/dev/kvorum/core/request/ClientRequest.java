@@ -181,9 +181,12 @@ public record ClientRequest(
                 key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, bytes, formerKey);
     }
 
-    /** The form that nodes read below feature level 18. */
+    /**
+     * The form that nodes read below feature level 18. A routed request keeps its former key, which a lane may have to
+     * pass on before it has heard that the cluster has reached level 21.
+     */
     public ClientRequest withoutReplyLimit() {
-        return new ClientRequest(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection);
+        return withUse(Use.PLAIN).withReplyBytes(0);
     }
 
     public ClientRequest explained() {

@@ -14,6 +14,7 @@ import dev.kvorum.core.request.Step;
 import dev.kvorum.core.request.UndeclaredKeys;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
@@ -28,11 +29,10 @@ class RoutedTransactionsTest {
 
     private static final Key TOTAL = ThreeLanes.key("total");
 
-    private final ThreeLanes nodes = new ThreeLanes(
-            ThreeLanes.LED.with(new BucketTraits(false, false, BucketTraits.MAX_PIECE_BYTES, true)
-                    .with(CrossSlot.ORDER_BY_CONNECTION)),
-            Feature.COMMON_KEYS,
-            Feature.REPLY_ROOM);
+    private static final BucketSettings SHARDED = ThreeLanes.LED.with(
+            new BucketTraits(false, false, BucketTraits.MAX_PIECE_BYTES, true).with(CrossSlot.ORDER_BY_CONNECTION));
+
+    private final ThreeLanes nodes = new ThreeLanes(SHARDED, Feature.COMMON_KEYS, Feature.REPLY_ROOM);
 
     RoutedTransactionsTest() {
         Scripts scripts = FakeScripts.running((_, caller) -> {
@@ -64,6 +64,18 @@ class RoutedTransactionsTest {
         nodes.run(3_000);
         assertThat(nodes.answerTo(nodes.submit(2, once.routedTo(TOTAL)))).isEqualTo(Answer.ONE);
         assertThat(nodes.answerTo(nodes.submit(2, "GET total"))).isEqualTo(Answer.bulk("1"));
+    }
+
+    @Test
+    void aNodeThatHasNotHeardOfTheNewLevelPassesTheReceiptsKeyOn() {
+        var behind = new ThreeLanes(SHARDED);
+        ClientRequest once = request("LMOVE a b LEFT LEFT").withId(RequestId.parse("", new byte[] {1}));
+        behind.answerTo(behind.submit(2, "RPUSH a 1 2"));
+
+        assertThat(behind.answerTo(behind.submit(2, once.routedTo(ThreeLanes.key("b")))))
+                .isEqualTo(Answer.bulk("1"));
+        assertThat(behind.answerTo(behind.submit(2, once))).isEqualTo(Answer.bulk("1"));
+        assertThat(behind.answerTo(behind.submit(2, "LLEN b"))).isEqualTo(Answer.ONE);
     }
 
     @Test
