@@ -29,8 +29,13 @@ final class ScriptKeys {
     private static final int USUAL_POINTS = 4;
     private static final int MAX_POINTS = 8;
 
-    /** @param bucket with the database */
-    private record Script(int bucket, int hash) {}
+    /**
+     * Requests that name only one slot learn apart from the others. A pipeline over several queues tells the keys of
+     * each, which must not draw a lone call on one queue into a transaction with another's slot.
+     *
+     * @param bucket with the database
+     */
+    private record Script(int bucket, int hash, boolean namesSeveralSlots) {}
 
     private final LinkedHashMap<Script, Map<Key, Integer>> points = new LinkedHashMap<>(0);
 
@@ -103,10 +108,13 @@ final class ScriptKeys {
         byte[] name = call.words().all() instanceof ScriptWords shared
                 ? shared.withSha().get(1)
                 : call.words().get(1);
-        // The request's key may be of another database once it is routed.
+        // The request's key may be of another database and slot once it is routed.
         int bucket = call.keys().isEmpty()
                 ? request.key().baseBucket()
                 : call.keys().getFirst().bucket();
-        return new Script(bucket, Arrays.hashCode(name));
+        Key first = request.operation() instanceof Operation.Program program
+                ? program.steps().getFirst().key()
+                : call.keys().stream().findFirst().orElse(request.key());
+        return new Script(bucket, Arrays.hashCode(name), Programs.leaves(first.slot(), request.operation()));
     }
 }

@@ -37,6 +37,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -169,6 +170,26 @@ class CommonKeysTest {
 
         teach("move", n -> n % 5 == 0 ? List.of(key("tuesday")) : List.of());
         assertThat(routes(n -> script("move", "n" + n, Grant.ALL))).doesNotContain("tuesday");
+    }
+
+    @Test
+    void aPipelineOverSeveralSlotsDoesNotDrawLoneCallsOutOfTheirSlot() {
+        IntFunction<ClientRequest> pipeline = n -> {
+            List<Step> steps = Stream.of("{mail}" + n, "{sms}" + n)
+                    .map(name -> new Step(key(name), script("add", name, Grant.ALL).operation()))
+                    .toList();
+            var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
+            return SampleRequests.of(steps.getFirst().key(), program, 2, 2);
+        };
+        var plain = new ClientReply.Answered(Answer.OK, List.of(), 0, Achieved.NOTHING);
+        var ran = new ClientReply.Ran(ClientReply.Ran.End.DONE, List.of(plain, plain), Achieved.NOTHING);
+        for (int n = 0; n < 30; n++) {
+            ClientRequest routed = loop.route(pipeline.apply(n));
+            loop.onReply(routed, UndeclaredKeys.addTo(routed, ran, List.of(key("{mail}wait"))));
+        }
+
+        assertThat(routes(pipeline)).containsExactly("{mail}wait");
+        assertThat(routes(n -> script("add", "{sms}" + n, Grant.ALL))).allMatch(name -> name.startsWith("{sms}"));
     }
 
     @Test
