@@ -245,10 +245,11 @@ final class Links {
                                         > world.schedule().nowUs() + LATE_US);
     }
 
-    /** The texts of a loop on an open link. It has room for only a few, so that it often forgets one. */
+    /** The texts of a loop on an open link. Where costs are not counted, it has little room, and often forgets one. */
     SentTexts texts(int peer, int loop) {
         SentTexts texts = Objects.requireNonNull(current[peer]).end(node).sent.computeIfAbsent(loop, SentTexts::new);
-        texts.resize(world.healing().has(Feature.TEXTS_OF_LINKS) ? TEXT_ROOM_BYTES * (1 + peer % 3) : 0);
+        int roomBytes = world.isSteady() ? SentTexts.roomBytes(world.nodes().size()) : TEXT_ROOM_BYTES * (1 + peer % 3);
+        texts.resize(world.healing().has(Feature.TEXTS_OF_LINKS) ? roomBytes : 0);
         return texts;
     }
 
