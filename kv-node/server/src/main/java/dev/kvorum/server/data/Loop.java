@@ -233,24 +233,34 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         }
     }
 
-    private void ask(ClientRequest request, ReplySink sink) {
+    /** Submits the request, and returns the key whose home coordinates it. Across slots, that need not be its first. */
+    public Key submitAndLocate(ClientRequest request, ReplySink sink) {
+        if (Programs.isProgram(request.operation())) {
+            return ask(request, sink);
+        }
+        submit(request, sink);
+        return request.key();
+    }
+
+    private Key ask(ClientRequest request, ReplySink sink) {
         Failed refusal = node.refusal();
         LaneLoop begun = data;
         if (refusal != null || begun == null) {
             sink.reply(refusal != null ? refusal : Failed.notApplied(ErrorCode.STARTING, "the node is starting"));
-            return;
+            return request.key();
         }
         if (!thread.isThis()) {
-            return;
+            return request.key();
         }
         long id = ++lastRequestId;
         sinks.put(id, sink);
         long nowMs = Clock.nowMs();
         ticks.meter.onAsked(nowMs);
         try {
-            begun.ask(nowMs, id, request);
+            return begun.ask(nowMs, id, request);
         } catch (Throwable bug) {
             onBug(request, bug);
+            return request.key();
         }
     }
 

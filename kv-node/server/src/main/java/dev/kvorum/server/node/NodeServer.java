@@ -187,10 +187,7 @@ public final class NodeServer {
     private Future<Void> openClientDoors(Loop loop) {
         SlotMeter slots = metrics.slotMeter();
 
-        Requests store = (request, sink) -> {
-            slots.asked(request.key());
-            loop.submit(request, sink);
-        };
+        Requests store = (request, sink) -> slots.asked(loop.submitAndLocate(request, sink));
         var uploads = new Uploads(new StaleStrings(store, process), process.scratch());
         var copies = new ReplyCopies(loop.context(), uploads, process, config.doors(), process.scratch());
         var requests = new GatedRequests(config.doors().now().gate(), copies);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import io.vertx.core.json.JsonArray;
@@ -13,9 +14,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Follows a hot key of a bucket with one slot on three real nodes: who is shown it, and how its home moves. */
+/** Follows a hot key on three real nodes: which key it is, who is shown it, and how its home moves. */
 class HotKeysIT extends OnRealNodes {
 
     private static final String KEY = "locks/keys/secret";
@@ -32,6 +35,26 @@ class HotKeysIT extends OnRealNodes {
         JsonObject shown = topKey("sec");
         assertThat(shown.getMap()).containsEntry("bucket", "locks").containsEntry("key", "secret");
         moveHome(shown.getInteger("shard"));
+    }
+
+    @Test
+    void transactionsAcrossSlotsCountForTheirCommonKey() throws Exception {
+        start(Map.of());
+        nodes.buckets.add(BucketSettings.shardedRedis("sharded"));
+        nodes.foundAll();
+        nodes.awaitFeature(Feature.COMMON_KEYS);
+        var numbers = new AtomicInteger();
+        LoopbackNodes.awaitTrue("the common key is shown", () -> {
+            for (int sent = 0; sent < 50; sent++) {
+                List<Map<String, String>> puts = Stream.of("n" + numbers.incrementAndGet(), "total")
+                        .map(key -> Map.of("op", "put", "key", key, "value", "MQ=="))
+                        .toList();
+                var batch = JsonObject.of("atomic", true, "operations", puts);
+                admin.send(0, "POST", ":8080/v1/buckets/sharded/batch", batch.encode());
+            }
+            return admin.get(0, "stats").getJsonArray("topKeys", new JsonArray()).stream()
+                    .anyMatch(top -> "total".equals(((JsonObject) top).getString("key")));
+        });
     }
 
     /** Reads the key until a user who may read this prefix finds it in the stats. */

@@ -25,6 +25,7 @@ import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ReplyLimit;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -141,17 +142,21 @@ public final class LaneLoop {
      * Accepts a client request that arrived at this event loop. The client is answered once, within this call or later.
      * If the loop has just stalled, the request may have waited in its socket. So the stall is subtracted from its
      * timeout, which may leave no time at all.
+     *
+     * @return the key to which the request was routed
      */
-    public void ask(long now, long requestId, ClientRequest request) {
+    public Key ask(long now, long requestId, ClientRequest request) {
         long waitedMs = backlog.mayHaveWaitedMs(now);
         ClientRequest left =
                 waitedMs == 0 ? request : request.withTimeoutMs((int) Math.max(0, request.timeoutMs() - waitedMs));
         nowMs = now;
         if (ReplyLimit.appliesTo(left.operation())) {
-            room.ask(now, requestId, commonKeys.route(left));
-        } else {
-            reads.ask(now, requestId, left);
+            ClientRequest routed = commonKeys.route(left);
+            room.ask(now, requestId, routed);
+            return routed.key();
         }
+        reads.ask(now, requestId, left);
+        return left.key();
     }
 
     /** Sets the memory for the replies to writes. Must be called before the first request. */
