@@ -67,6 +67,13 @@ class CostsSimTest {
                 .isEqualTo(simulate("--row", "SET 1 KB, quorum", "--clients", "6"));
     }
 
+    @Test
+    void theTextOfAScriptDoesNotTravelWithEachCall() {
+        assertThat(simulate("--row", "script of 8 KB, oneSlot"))
+                .as("fewer than 2,000 bytes are sent")
+                .containsPattern("(?m)^script of 8 KB.* 1?\\d{3}$");
+    }
+
     private static String table(String row) {
         return "groups\ncolumns\n" + row;
     }

@@ -34,6 +34,8 @@ final class ListMix {
         for (Sort sort : Sort.values()) {
             mix.addAll(Collections.nCopies(dice.of(0, 1, 1, 3), sort));
         }
+        // Links reuse a script's text, and nodes learn its undeclared keys, only after many calls.
+        mix.addAll(Collections.nCopies(dice.of(0, 0, 0, 40), Sort.SCRIPT));
     }
 
     /** In some runs the same key mostly comes first or second, so that convoys form. */
