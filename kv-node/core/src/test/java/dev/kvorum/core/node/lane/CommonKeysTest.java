@@ -176,7 +176,8 @@ class CommonKeysTest {
     void aPipelineOverSeveralSlotsDoesNotDrawLoneCallsOutOfTheirSlot() {
         IntFunction<ClientRequest> pipeline = n -> {
             List<Step> steps = Stream.of("{mail}" + n, "{sms}" + n)
-                    .map(name -> new Step(key(name), script("add", name, Grant.ALL).operation()))
+                    .map(name ->
+                            new Step(key(name), script("add", name, Grant.ALL).operation()))
                     .toList();
             var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
             return SampleRequests.of(steps.getFirst().key(), program, 2, 2);
