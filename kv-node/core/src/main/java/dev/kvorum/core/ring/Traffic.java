@@ -103,16 +103,11 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
 
         // Of this many requests, the busiest volume gets the writes and reads below. The only shard of a oneSlot
         // bucket gets all of them, however many nodes there are.
-        long requests = 100 * cluster.nodes();
-        long writes = load.writePercent() * (kind == Kind.ONE_SLOT ? cluster.nodes() : cluster.factor());
-        long reads = (100 - load.writePercent())
-                * switch (kind) {
-                    case QUORUM -> cluster.factor() / 2 + 1;
-                    case ONE_SLOT -> cluster.nodes();
-                    case LEADER, CROSS_SLOT, TRANSACTIONS -> 1;
-                };
+        long requests = 100 * (kind == Kind.ONE_SLOT ? 1 : cluster.nodes());
+        long writes = load.writePercent() * (kind == Kind.ONE_SLOT ? 1 : cluster.factor());
+        long reads = (100 - load.writePercent()) * (kind == Kind.QUORUM ? cluster.factor() / 2 + 1 : 1);
         long syncs = Math.min(MAX_SYNCS, scale(load.ops(), writes * kind.syncsPerWrite, requests));
-        long bulkIos = scale(load.ops(), writes * writtenBytes * WRITE_AMPLIFICATION, requests * IO_BYTES);
+        long bulkIos = scale(scale(load.ops(), writes * writtenBytes * WRITE_AMPLIFICATION, IO_BYTES), 1, requests);
         // A write reads the former version of its key.
         long readIos = (reads + writes * kind.keysPerWrite) * Math.max(1, Math.ceilDiv(pairBytes, IO_BYTES));
 
@@ -136,10 +131,11 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
                 + fetches * (pairBytes + kind.readBytes)
                 + questions * kind.readBytes;
 
-        long links = cluster.nodes() * (cluster.nodes() - cluster.nodes() / cluster.zones());
+        long linksOfANode = cluster.nodes() - cluster.nodes() / cluster.zones();
+        long batches = scale(cluster.nodes(), linksOfANode * MAX_BATCHES_PER_LINK, 1);
         long exchanges = scale(load.ops(), writes + fetches + questions, 100_000);
         return cluster.nodes() * IDLE_BYTES_PER_NODE
-                + Math.min(exchanges, links * MAX_BATCHES_PER_LINK) * HEADER_BYTES
+                + Math.min(exchanges, batches) * HEADER_BYTES
                 + scale(load.ops(), bytes, 100_000);
     }
 

@@ -104,6 +104,25 @@ class TrafficTest {
         assertThat(traffic.writeIops()).isPositive();
     }
 
+    /** Without {@code nodes} the estimate counts, which tiny volumes or cores raise to trillions. */
+    @ParameterizedTest
+    @EnumSource
+    void theLargestEstimatesOfNodesDoNotOverflow(Kind kind) {
+        Traffic former = of(kind, 1 << 30, 1_000_000_000, 100, new Cluster(100_000, 18, 7));
+        long smallBytes =
+                of(kind, 100, 1_000_000_000, 100, new Cluster(100_000, 18, 7)).zoneBytes();
+        for (long nodes = 200_000; nodes < 20_000_000_000_000L; nodes *= 2) {
+            var cluster = new Cluster(nodes, 18, 7);
+            Traffic traffic = of(kind, 1 << 30, 1_000_000_000, 100, cluster);
+
+            assertThat(traffic.writeIops())
+                    .isBetween(kind == Kind.ONE_SLOT ? former.writeIops() : 0, former.writeIops());
+            assertThat(traffic.zoneBytes()).isGreaterThanOrEqualTo(former.zoneBytes());
+            assertThat(of(kind, 100, 1_000_000_000, 100, cluster).zoneBytes()).isGreaterThan(smallBytes);
+            former = traffic;
+        }
+    }
+
     private static Traffic of(Kind kind, long valueBytes, long ops, long writePercent, Cluster cluster) {
         return Traffic.of(kind, new Capacity.Stock(1, 16, valueBytes), new Capacity.Load(ops, writePercent), cluster);
     }
