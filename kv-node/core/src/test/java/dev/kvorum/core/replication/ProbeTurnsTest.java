@@ -84,6 +84,17 @@ class ProbeTurnsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void allLanesFollowAClockThatIsSetAheadWithinARound(int peer) {
+        meet(Feature.KNOWN_LEVEL);
+        wallOffsetsMs[peer] = 30_000;
+        run(110);
+        assertThat(lanes[SELF])
+                .extracting(lane -> lane.clocks().clusterMs(nowMs))
+                .containsOnly(nowMs + 30_000);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {0, 2, STRANGER})
     void allLanesFindANodeSilentAsSoonAsWithProbesOfTheirOwnAndHearItAgain(int peer) {
         meet(Feature.KNOWN_LEVEL);

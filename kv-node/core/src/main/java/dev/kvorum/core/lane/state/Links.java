@@ -97,6 +97,7 @@ public final class Links {
     private long nextTurnMs = Long.MIN_VALUE;
     private long beat = Long.MIN_VALUE;
     private long resumedMs;
+    private long wallOffsetMs;
     private boolean hasTurn;
     private Pulse pulse;
     private long nextSilenceMs = Long.MIN_VALUE;
@@ -203,6 +204,7 @@ public final class Links {
         }
         lastTickMs = nowMs;
         pulse.onTick(here.lane.number(), nowMs);
+        noticeClockStep(nowMs);
         hasTurn = takeTurn(nowMs);
         if (beat != Math.floorDiv(nowMs, PROBE_EVERY_MS)) {
             beat = Math.floorDiv(nowMs, PROBE_EVERY_MS);
@@ -220,6 +222,15 @@ public final class Links {
         }
         if (nowMs >= nextSilenceMs) {
             findSilent(nowMs);
+        }
+    }
+
+    /** Peers follow the wall clock that is furthest ahead, so they must not wait for the lane's turn to see a step. */
+    private void noticeClockStep(long nowMs) {
+        long formerMs = wallOffsetMs;
+        wallOffsetMs = here.clocks.ownMs(nowMs) - nowMs;
+        if (Math.abs(wallOffsetMs - formerMs) > PROBE_EVERY_MS) {
+            peers.values().forEach(peer -> peer.isWatched = true);
         }
     }
 
