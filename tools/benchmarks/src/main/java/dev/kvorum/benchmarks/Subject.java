@@ -143,10 +143,10 @@ final class Subject {
         require(!isClosed || startsKvorum(), "--closed is only for Kvorum nodes that the bench starts");
         require(!isClosed || (library == null && !isCold), "--closed takes neither --library nor --cold");
         require(isLed() || !isAgainst(QUORUM), "--against quorum needs --leader");
-        require(!isLed() || startsKvorum(), "--leader is only for Kvorum nodes that the bench starts");
+        require(!isLed() || startsKvorum(), bucketOption() + " is only for Kvorum nodes that the bench starts");
         require(
                 !isLed() || (!isClosed && !isCold && readLevel() == ReadLevel.QUORUM),
-                "--leader takes no --closed, --cold or --read one");
+                bucketOption() + " takes no --closed, --cold or --read one");
     }
 
     private void checkCluster() {
@@ -201,7 +201,7 @@ final class Subject {
 
     void checkCopy() {
         require(!isClosed, "--copy takes no --closed");
-        require(!isLed(), "--copy takes no --leader");
+        require(!isLed(), "--copy takes no " + bucketOption());
         require(!hasZones, "--copy takes no --zones");
         require(
                 startsKvorum() && !isAgainstOtherStore(),
@@ -297,6 +297,10 @@ final class Subject {
             case "crossSlot" -> Kind.CROSS_SLOT;
             default -> throw new IllegalArgumentException("--redis takes oneSlot or crossSlot, not \"" + redis + '"');
         };
+    }
+
+    private String bucketOption() {
+        return redis == null ? "--leader" : "--redis";
     }
 
     private boolean isLed() {

@@ -78,6 +78,8 @@ class MainTest {
             --zones --cold                              | it takes no --cold
             --zones --copy move                         | --copy takes no --zones
             --zones --overload 2                        | --overload takes no --zones
+            --redis oneSlot --closed                    | --redis takes no --closed
+            --redis oneSlot --target valkey             | --redis is only for Kvorum nodes
             --redis sharded                             | --redis takes oneSlot or crossSlot
             --redis oneSlot --leader                    | give one of them
             --leader --ops transfer                     | --ops transfer needs --redis
