@@ -106,7 +106,7 @@ public final class CapacityCommand extends ClusterCommand implements Runnable {
                         traffic(estimate));
     }
 
-    /** Empty for a node up to 0.3.0, which does not estimate it. */
+    /** Empty if the node has not estimated it, as those up to 0.3.0 never do. */
     private static String traffic(JsonNode estimate) {
         if (!estimate.has("traffic")) {
             return "";

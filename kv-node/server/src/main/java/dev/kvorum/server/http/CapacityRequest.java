@@ -120,7 +120,11 @@ final class CapacityRequest {
         json.name("figures").beginObject();
         figures.forEach((figure, amount) -> json.name(figure.word()).raw(figure.text(amount)));
         json.endObject();
-        writeTraffic(json, figures.getOrDefault(NODES, capacity.nodes()));
+        // A mistyped volume can call for billions of nodes, for which the traffic's arithmetic would overflow.
+        long nodes = figures.getOrDefault(NODES, capacity.nodes());
+        if (nodes <= NODES.most()) {
+            writeTraffic(json, nodes);
+        }
         Answers.json(request, json.endObject().toBytes());
     }
 

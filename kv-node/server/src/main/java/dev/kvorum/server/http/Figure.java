@@ -36,6 +36,10 @@ enum Figure {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    long most() {
+        return amount(most).longValueExact();
+    }
+
     long parse(String text) {
         BigDecimal amount = amount(text.strip());
         if (amount.compareTo(amount(least)) < 0 || amount.compareTo(amount(most)) > 0) {

@@ -40,6 +40,9 @@ class CapacityIT extends OnRealNodes {
         assertThat(ofTwelve.getLong("writeIops")).isLessThan(ofSix.getLong("writeIops"));
         assertThat(ofSix.getLong("zoneBytesPerSecond")).isGreaterThan(20_000 * 2 * 220);
         assertThat(quorumTraffic(given + "&zones=1").getLong("zoneGbPerMonth")).isZero();
+        String absurd = "keys=1T&key_bytes=20&value_bytes=1M&ops=1G&write_percent=20&volume=1Mi&cores=2";
+        assertThat(capacity(absurd).fieldNames()).contains("nodes").doesNotContain("traffic");
+        assertThat(quorumTraffic(absurd + "&nodes=100k").getLong("writeIops")).isPositive();
 
         for (int first = 0; first < KEYS; first += BATCH) {
             write(admin, first == 0 ? "one" : "default", first);
