@@ -210,6 +210,15 @@ class SeedsSimTest {
     }
 
     @Test
+    @Tag("slow")
+    void theDefaultSwarmRenewsLargeStrings() {
+        Trail trail = Trail.telling(200_000);
+        assertThat(Bug.NONE.run(32, Scenario.SWARM, trail).failure()).isNull();
+        assertThat(trail.lines().stream().filter(line -> line.contains("store head ")).count())
+                .isPositive();
+    }
+
+    @Test
     void oneSeedTakesOneCourse() {
         assertThat(run(11, Scenario.SWARM).hash())
                 .isEqualTo(run(11, Scenario.SWARM).hash())

@@ -79,7 +79,7 @@ final class QueueClients {
             group = new GroupClients(exchanges, dice.split());
             group.begin();
         }
-        if (area == Area.NONE && dice.chance(400)) {
+        if (area == Area.NONE) {
             beginRenewals();
         }
     }

@@ -30,7 +30,8 @@ import java.util.Locale;
  * <p>{@link #LEADER} has few nodes and shards, a busy leader bucket, and besides those faults others that are aimed at
  * its elections and rounds. Every eighth seed of {@link #SWARM} runs it, unless a bug is planted.
  *
- * <p>{@link #QUEUE} adds producers and consumers of paged collections to that, and its clocks do not jump.
+ * <p>{@link #QUEUE} adds producers and consumers of paged collections to that, and its clocks do not jump. It also
+ * renews large strings. Every 64th seed of {@link #SWARM} runs it, unless a bug is planted.
  *
  * <p>{@link #BACKUP} takes backups all the time, while its seeds run other scenarios in turn.
  *
@@ -208,6 +209,9 @@ public enum Scenario {
         }
         if (this == SWARM && hasNoBug && seed % 32 == 31) {
             return CONNECTIONS;
+        }
+        if (this == SWARM && hasNoBug && seed % 64 == 32) {
+            return QUEUE;
         }
         return this == SWARM && seed % 4 == 2 ? REPAIR : this;
     }

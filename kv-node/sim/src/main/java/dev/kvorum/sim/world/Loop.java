@@ -369,7 +369,8 @@ public final class Loop implements LaneLoop.Shell {
                 "L17: %s stores a head of %s without its value",
                 node,
                 store.key());
-        world.tell(node, () -> "store " + store.storeId() + " " + store.key() + " = " + store.object());
+        String what = store.keepsValue() ? "store head " : "store ";
+        world.tell(node, () -> what + store.storeId() + " " + store.key() + " = " + store.object());
         node.disk()
                 .submit(new Disk.Write(
                         this,
