@@ -6,6 +6,7 @@ import dev.kvorum.core.explain.Recorder;
 import dev.kvorum.core.lane.LeaderMessage.Ticket;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.leader.journal.Held;
 import dev.kvorum.core.leader.journal.ShardJournal;
 import dev.kvorum.core.request.Achieved;
@@ -352,10 +353,18 @@ public final class LeaderRequest {
 
     /** Sends the request to wait for memory outside the leader. */
     public void crowdOut() {
-        if (mode != Mode.BRIEF) {
+        if (mode != Mode.BRIEF || renewsLargeValue()) {
             allowWaitForMemory();
         }
         answer(Effort.CROWDED);
+    }
+
+    /** Such a request is tiny, so its client cannot tell that a few of them fill the memory. */
+    private boolean renewsLargeValue() {
+        return wantedBytes() > NodeMemory.SMALL_BYTES
+                && (operation() instanceof Operation.Program program
+                        ? program.steps().stream().anyMatch(step -> step.operation() instanceof Operation.Expire)
+                        : operation() instanceof Operation.Expire);
     }
 
     // ---- the end
