@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.lane.RepairLimits;
 import dev.kvorum.core.lane.ReplicationCodec;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.ReplicationMessage.HashedRead;
 import dev.kvorum.core.lane.ReplicationMessage.PatchedWrite;
+import dev.kvorum.core.lane.ReplicationMessage.ReadReplica;
+import dev.kvorum.core.lane.state.memory.NodeMemory;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
@@ -25,8 +28,11 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -225,6 +231,85 @@ class RenewalsTest {
         apply("{a}other", new Operation.Read());
         assertCheap();
         assertRenewed(2, value(3_000_000, 1), "a");
+    }
+
+    /** Kills the leader before it has published the renewals. Returns the keys whose loads then get no answer. */
+    private Set<Key> failOverWithoutLoads(String... names) {
+        nodes.lost = sent -> sent.message() instanceof PatchedWrite;
+        Stream.of(names).forEach(name -> apply(name, RENEW));
+        Set<Key> asked = new HashSet<>();
+        nodes.lost = sent -> {
+            ReplicationMessage message = sent.message() instanceof HashedRead hashed ? hashed.read() : sent.message();
+            if (message instanceof ReadReplica read && !read.key().isHidden()) {
+                asked.add(read.key());
+                return true;
+            }
+            return false;
+        };
+        nodes.kill(0);
+        return asked;
+    }
+
+    /** Rule N2. */
+    @Test
+    void aTermBeginsBeforeItsRenewedValuesAreLoaded() {
+        fill(BYTES, "a");
+        Set<Key> asked = failOverWithoutLoads("a");
+        nodes.run(500);
+        int shard = ThreeLanes.ring(BUCKET, 1, 0).ring().shardOf(ThreeLanes.key("a").slot());
+        assertThat(asked).containsExactly(ThreeLanes.key("a"));
+        assertThat(IntStream.of(1, 2)).anyMatch(node -> nodes.leaders(node).serves(shard));
+    }
+
+    /** Rule N2. */
+    @Test
+    void newLeadersLoadOnlyAFewRenewedValuesAtATime() {
+        String[] names = IntStream.range(0, 30).mapToObj(n -> "key" + n).toArray(String[]::new);
+        fill(BYTES, names);
+        Set<Key> asked = failOverWithoutLoads(names);
+        nodes.run(500);
+        assertThat(asked).hasSizeBetween(1, 6);
+        nodes.lost = _ -> false;
+        nodes.run(3_000);
+        assertRenewed(1, value(BYTES, 1), names);
+        assertRenewed(2, value(BYTES, 1), names);
+    }
+
+    /** Rule N2. */
+    @Test
+    void aListingDoesNotGoByTheFormerExpiry() {
+        nodes = new ThreeLanes(
+                BUCKET, Feature.RENEWALS, Feature.LISTING_ACROSS_SLOTS, Feature.LARGE_VALUES, Feature.CLEARING);
+        put("b", value(BYTES, 1), new Expiry.After(3_000));
+        fill(0);
+        failOverWithoutLoads("b");
+        nodes.run(3_000);
+        Operation count = ThreeLanes.command("DBSIZE");
+        long early = nodes.submit(2, ThreeLanes.KEY, ThreeLanes.program(List.of(new Step(ThreeLanes.KEY, count))));
+        nodes.run(20_000);
+        assertThat(nodes.reply(early).failure()).isNotNull();
+        nodes.lost = _ -> false;
+        nodes.run(10_000);
+        assertThat(nodes.exec(2, List.of(count))).containsExactly(Answer.ONE);
+    }
+
+    @Test
+    void aRenewalWaitsForMemoryBeyondItsTimeout() {
+        fill(BYTES, "a");
+        long freeAtMs = nodes.nowMs() + ThreeLanes.request(ThreeLanes.KEY, RENEW).timeoutMs() + 500;
+        nodes.machine(0).chargeTo(new NodeMemory() {
+            @Override
+            public boolean grow(long fromBytes, long toBytes) {
+                return nodes.nowMs() >= freeAtMs;
+            }
+
+            @Override
+            public boolean takeOverdraft() {
+                return false;
+            }
+        });
+        apply("a", RENEW);
+        assertThat(nodes.nowMs()).isGreaterThanOrEqualTo(freeAtMs);
     }
 
     @Test

@@ -188,6 +188,7 @@ public final class HeldKeys {
     }
 
     void onPublished(StoredObject stored) {
+        rounds.adopted.onPublished(stored.key());
         if (rounds.release(stored)) {
             Held one = Objects.requireNonNull(held.get(stored.key()));
             one.round = 0;

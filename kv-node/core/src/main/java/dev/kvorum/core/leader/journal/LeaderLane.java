@@ -32,6 +32,9 @@ public final class LeaderLane {
     long publishingBytes;
     long completionBytes;
 
+    /** The values that the leaders are loading and publishing for adopted renewals. */
+    long renewingBytes;
+
     private final LongMap<Runnable> tasks = new LongMap<>();
 
     /** The messages of this node to itself, which arrive before the step ends. */

@@ -18,7 +18,7 @@ final class Rounds {
     private static final int MAX_IN_FLIGHT = 2;
 
     final JournalRoom room;
-    final AdoptedPatches adopted = new AdoptedPatches();
+    final AdoptedPatches adopted;
 
     private final Leadership leadership;
     private final Map<Key, StoredObject> unpublished = new LinkedHashMap<>();
@@ -38,6 +38,7 @@ final class Rounds {
 
     Rounds(Leadership leadership) {
         this.leadership = leadership;
+        this.adopted = new AdoptedPatches(leadership.lane);
         this.room = new JournalRoom(leadership.here, leadership.lane.room);
     }
 
@@ -216,6 +217,7 @@ final class Rounds {
     }
 
     void end() {
+        adopted.end();
         room.count(-room.heldBytes(), 0);
         room.countRecords(-room.recordBytes());
         room.countReplies(-room.replyBytes());

@@ -73,9 +73,6 @@ public final class ShardJournal {
     private final Publishing publishing;
     private final List<StagedPublication> staged = new ArrayList<>(0);
 
-    /** Only between the election and the first round. */
-    private @Nullable AdoptedRenewals renewals;
-
     public ShardJournal(Journals journals, Leadership leadership, JournalListener listener) {
         this.journals = journals;
         this.leadership = leadership;
@@ -115,6 +112,11 @@ public final class ShardJournal {
         return !adopted.isEmpty();
     }
 
+    /** While this holds, the store may have a former expiry of a key that is not in memory (rule N2). */
+    public boolean hasAdoptedRenewals() {
+        return adopted.hasRenewals();
+    }
+
     public boolean isFollowedBy(NodeId replica) {
         return followers.include(replica);
     }
@@ -133,15 +135,7 @@ public final class ShardJournal {
     public void onPromised(NodeId from, Promised promised) {
         Journal found = election.onPromised(from, promised);
         if (found != null) {
-            renewals = new AdoptedRenewals(found, keys, here.nowMs());
-            adoptIfLoaded(renewals);
-        }
-    }
-
-    private void adoptIfLoaded(AdoptedRenewals found) {
-        if (found.areLoaded()) {
-            adopt(found.takeApplied());
-            renewals = null;
+            adopt(found);
         }
     }
 
@@ -184,10 +178,7 @@ public final class ShardJournal {
     }
 
     private void onLoaded(Held held) {
-        if (renewals != null) {
-            renewals.onLoaded(held);
-            adoptIfLoaded(renewals);
-        } else if (adopted.has(held.key)) {
+        if (adopted.has(held.key)) {
             applyPatches(held);
         }
         listener.onProgress();
@@ -404,19 +395,14 @@ public final class ShardJournal {
 
     public void onTick() {
         // The first round is sent as soon as the election is won.
-        if (renewals != null && renewals.isOverdue(here.nowMs())) {
-            Journal found = renewals.takeUnapplied();
-            renewals = null;
-            adopt(found);
-        } else if (renewals != null) {
-            renewals.onTick();
-        } else if (rounds.sent() == 0) {
+        if (rounds.sent() == 0) {
             election.onTick();
         }
         completions.onTick();
         proposer.onTick();
         followers.onTick();
         keys.onTick();
+        adopted.onTick();
         if (hasAdoptedPatches() && serves()) {
             // The disk may have failed a load.
             adopted.loading().forEach(keys::loadForJournal);
@@ -522,9 +508,7 @@ public final class ShardJournal {
         private Journal whole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
             List<StoredObject> objects = rounds.repeatAll();
             rounds.resize(round, rounds.room.heldBytes() + (patches.isEmpty() ? 0 : adopted.sizeBytes()));
-            var whole =
-                    new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches);
-            return renewals == null ? whole : renewals.compact(whole);
+            return new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches);
         }
 
         void onTick() {

@@ -53,7 +53,7 @@ final class RangeReads {
         KeyFilter filter = list.filter();
         long waitedMs = here.nowMs() - branch.lockingSinceMs;
         job.become(RequestState.RANGE_LOCK);
-        if (!longRuns.hasCaughtUp(job.key(), slotsOf(filter))) {
+        if (!longRuns.hasCaughtUp(job.key(), slotsOf(filter)) || journal.hasAdoptedRenewals()) {
             if (waitedMs >= MAX_CATCH_UP_MS) {
                 job.answer(Failed.notApplied(
                         ErrorCode.OVERLOADED,
