@@ -214,7 +214,9 @@ class SeedsSimTest {
     void theDefaultSwarmRenewsLargeStrings() {
         Trail trail = Trail.telling(200_000);
         assertThat(Bug.NONE.run(32, Scenario.SWARM, trail).failure()).isNull();
-        assertThat(trail.lines().stream().filter(line -> line.contains("store head ")).count())
+        assertThat(trail.lines().stream()
+                        .filter(line -> line.contains("store head "))
+                        .count())
                 .isPositive();
     }
 

@@ -237,10 +237,11 @@ class RenewalsTest {
     private Set<Key> failOverWithoutLoads(String... names) {
         nodes.lost = sent -> sent.message() instanceof PatchedWrite;
         Stream.of(names).forEach(name -> apply(name, RENEW));
+        List<Key> renewed = Stream.of(names).map(ThreeLanes::key).toList();
         Set<Key> asked = new HashSet<>();
         nodes.lost = sent -> {
             ReplicationMessage message = sent.message() instanceof HashedRead hashed ? hashed.read() : sent.message();
-            if (message instanceof ReadReplica read && !read.key().isHidden()) {
+            if (message instanceof ReadReplica read && renewed.contains(read.key())) {
                 asked.add(read.key());
                 return true;
             }
@@ -256,7 +257,8 @@ class RenewalsTest {
         fill(BYTES, "a");
         Set<Key> asked = failOverWithoutLoads("a");
         nodes.run(500);
-        int shard = ThreeLanes.ring(BUCKET, 1, 0).ring().shardOf(ThreeLanes.key("a").slot());
+        int shard =
+                ThreeLanes.ring(BUCKET, 1, 0).ring().shardOf(ThreeLanes.key("a").slot());
         assertThat(asked).containsExactly(ThreeLanes.key("a"));
         assertThat(IntStream.of(1, 2)).anyMatch(node -> nodes.leaders(node).serves(shard));
     }
@@ -296,7 +298,8 @@ class RenewalsTest {
     @Test
     void aRenewalWaitsForMemoryBeyondItsTimeout() {
         fill(BYTES, "a");
-        long freeAtMs = nodes.nowMs() + ThreeLanes.request(ThreeLanes.KEY, RENEW).timeoutMs() + 500;
+        long freeAtMs =
+                nodes.nowMs() + ThreeLanes.request(ThreeLanes.KEY, RENEW).timeoutMs() + 500;
         nodes.machine(0).chargeTo(new NodeMemory() {
             @Override
             public boolean grow(long fromBytes, long toBytes) {
