@@ -32,7 +32,12 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
     /** How often a second one node sends requests to another. Further requests share these packets. */
     private static final int MAX_BATCHES_PER_LINK = 1_500;
 
-    private static final int IDLE_BYTES_PER_NODE = 3_333;
+    /** The authority's heartbeats, pings and gossip. */
+    private static final int IDLE_BYTES_PER_NODE = 3_000;
+
+    /** Probes and anti-entropy, from one node to another. */
+    private static final int IDLE_BYTES_PER_LINK = 1_500;
+
     private static final int SECONDS_PER_MONTH = 30 * 24 * 3_600;
 
     /** A kind of bucket, and what a request costs in it. */
@@ -42,7 +47,7 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
         ONE_SLOT("oneSlot", 1, 1, 250, 40),
         CROSS_SLOT("crossSlot", 1, 1, 250, 40),
         /** A {@code crossSlot} bucket in which each write is a transaction on keys in two slots. */
-        TRANSACTIONS("crossSlotTransactions", 2, 3, 1_650, 40);
+        TRANSACTIONS("crossSlotTransactions", 2, 2, 900, 40);
 
         private final String word;
         private final int keysPerWrite;
@@ -134,7 +139,8 @@ public record Traffic(long syncs, long writeIops, long uncachedReadIops, long zo
         long linksOfANode = cluster.nodes() - cluster.nodes() / cluster.zones();
         long batches = scale(cluster.nodes(), linksOfANode * MAX_BATCHES_PER_LINK, 1);
         long exchanges = scale(load.ops(), writes + fetches + questions, 100_000);
-        return cluster.nodes() * IDLE_BYTES_PER_NODE
+        long idleBytes = scale(cluster.nodes(), IDLE_BYTES_PER_NODE + linksOfANode * IDLE_BYTES_PER_LINK, 1);
+        return Math.min(idleBytes, Long.MAX_VALUE / 4)
                 + Math.min(exchanges, batches) * HEADER_BYTES
                 + scale(load.ops(), bytes, 100_000);
     }
