@@ -112,7 +112,7 @@ class PartitionsIT {
             List<ColumnFamilyHandle> opened = new ArrayList<>();
             RocksDB database = handles.own(RocksDB.open(options.database(), directory.toString(), families, opened));
             opened.forEach(handles::own);
-            use.of(database, opened.get(Family.DATA.ordinal()));
+            use.of(database, opened.getFirst());
         }
     }
 
