@@ -462,7 +462,8 @@ final class Publishing {
             if (hasEnded) {
                 return;
             }
-            KvObject merged = own.merge(stored.object());
+            // An adopted journal may still have a key of a deleted bucket, which the purge has removed already.
+            KvObject merged = here.table().isDeleted(key()) ? own : own.merge(stored.object());
             if (merged.equals(own)) {
                 sendOnce(write(stored.object(), Durability.FSYNC));
                 objects.whenDurable(key(), own, Durability.FSYNC, new AfterStore.CountLed(id));
