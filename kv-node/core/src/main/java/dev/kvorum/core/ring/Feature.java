@@ -114,10 +114,13 @@ public enum Feature {
     /** A leader's publication or commit names an object, which the replica takes from its own copy of the journal. */
     PUBLICATION_BY_REFERENCE(21),
     /** A leader's writes for which no client waits share the sync of a later write. */
-    DEFERRED_SYNCS(21);
+    DEFERRED_SYNCS(21),
+
+    /** Nodes record their changes for a continuous backup, and a restore may name a point in time. */
+    CHANGE_LOG(22);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 21;
+    public static final int KNOWN_LEVEL = 22;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;
