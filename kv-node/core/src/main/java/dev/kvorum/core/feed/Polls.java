@@ -31,9 +31,9 @@ final class Polls {
     private final Leading leading;
     private final Feeds feeds;
     private final MajorityScans scans;
-    private final ChangeLogs logs;
+    private final TrackingLogs logs;
 
-    Polls(LaneState here, Leading leading, Feeds feeds, MajorityScans scans, ChangeLogs logs) {
+    Polls(LaneState here, Leading leading, Feeds feeds, MajorityScans scans, TrackingLogs logs) {
         this.here = here;
         this.leading = leading;
         this.feeds = feeds;

@@ -38,7 +38,7 @@ public final class Watching {
     private final StateReads reads;
     private final MajorityScans scans;
     private final Feeds feeds;
-    private final ChangeLogs logs;
+    private final TrackingLogs logs;
     private final Polls polls;
     private final DueKeys dueKeys;
     private final ReplicaCounts counts;
@@ -52,7 +52,7 @@ public final class Watching {
         reads = new StateReads(here, this::send);
         scans = new MajorityScans(here, leading, this::send);
         feeds = new Feeds(here, leading);
-        logs = new ChangeLogs(here, leading);
+        logs = new TrackingLogs(here, leading);
         polls = new Polls(here, leading, feeds, scans, logs);
         dueKeys = new DueKeys(here, leading, scans);
         counts = new ReplicaCounts(here, leading, this::send);

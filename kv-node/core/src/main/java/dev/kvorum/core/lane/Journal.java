@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param ancestors only in the first round of a term: the round that was adopted, followed by that one's ancestors
  * @param senders the completion records of forwarded writes whose senders may still lack the replies
  * @param patches the unpublished changes of pages that are not among the objects, each page's in their order
+ * @param interval of the change log, which no change up to this round is later than; 0 if there has never been one
  */
 public record Journal(
         Term term,
@@ -26,7 +27,8 @@ public record Journal(
         List<StoredObject> objects,
         List<Ancestor> ancestors,
         List<Sender> senders,
-        List<Patch> patches) {
+        List<Patch> patches,
+        long interval) {
 
     private static final int MAX_ANCESTORS = 8;
 
@@ -49,10 +51,10 @@ public record Journal(
     public record Completion(long number, byte[] reply) {}
 
     public Journal(Term term, long round, long time, List<StoredObject> objects) {
-        this(term, round, time, objects, List.of(), List.of(), List.of());
+        this(term, round, time, objects, List.of(), List.of(), List.of(), 0);
     }
 
-    /** Reads all but the senders and the patches, which the forms of earlier feature levels lack. */
+    /** Reads all but the senders, the patches and the interval, which the forms of earlier feature levels lack. */
     public static Journal read(WireReader in) {
         return new Journal(
                 Term.read(in),
@@ -61,23 +63,29 @@ public record Journal(
                 in.getList(Integer.BYTES, _ -> new StoredObject(Key.read(in), KvObject.decode(in.getBytes()))),
                 in.getList(Long.BYTES, _ -> new Ancestor(Term.read(in), in.getVar())),
                 List.of(),
-                List.of());
+                List.of(),
+                0);
     }
 
     /** This journal with what {@link #writeRest} has written, which must be all that is left to read. */
     public Journal readRest(WireReader in) {
         Journal read = in.remaining() > 0 ? readSenders(in) : this;
-        return in.remaining() > 0 ? read.readPatches(in) : read;
+        read = in.remaining() > 0 ? read.readPatches(in) : read;
+        return in.remaining() > 0 ? read.readInterval(in) : read;
+    }
+
+    Journal readInterval(WireReader in) {
+        return new Journal(term, round, time, objects, ancestors, senders, patches, in.getVar());
     }
 
     Journal readSenders(WireReader in) {
         List<Sender> read = in.getList(Long.BYTES, Journal::readSender);
-        return new Journal(term, round, time, objects, ancestors, read, patches);
+        return new Journal(term, round, time, objects, ancestors, read, patches, interval);
     }
 
     Journal readPatches(WireReader in) {
         List<Patch> read = in.getList(Long.BYTES, Patch::read);
-        return new Journal(term, round, time, objects, ancestors, senders, read);
+        return new Journal(term, round, time, objects, ancestors, senders, read, interval);
     }
 
     private static Sender readSender(WireReader in) {
@@ -88,9 +96,9 @@ public record Journal(
                 in.getList(Long.BYTES, _ -> new Completion(in.getLong(), in.getBytes())));
     }
 
-    /** Writes the senders and the patches. An empty list at the end is left out, so that older builds can read it. */
+    /** Writes the senders, patches and interval. What is empty at the end is left out, for older builds. */
     public WireWriter writeRest(WireWriter out) {
-        if (!senders.isEmpty() || !patches.isEmpty()) {
+        if (!senders.isEmpty() || !patches.isEmpty() || interval != 0) {
             out.putVar(senders.size());
         }
         for (Sender sender : senders) {
@@ -100,10 +108,10 @@ public record Journal(
                 out.putLong(completion.number).putBytes(completion.reply);
             }
         }
-        if (!patches.isEmpty()) {
+        if (!patches.isEmpty() || interval != 0) {
             out.putList(patches, patch -> patch.write(out));
         }
-        return out;
+        return interval == 0 ? out : out.putVar(interval);
     }
 
     public WireWriter write(WireWriter out) {
@@ -148,7 +156,7 @@ public record Journal(
     }
 
     public Journal with(List<StoredObject> others) {
-        return new Journal(term, round, time, others, ancestors, senders, patches);
+        return new Journal(term, round, time, others, ancestors, senders, patches, interval);
     }
 
     public boolean isAfter(Journal that) {
@@ -168,6 +176,7 @@ public record Journal(
                 senders,
                 patches.stream()
                         .filter(patch -> slots.contains(patch.key().slot()))
-                        .toList());
+                        .toList(),
+                interval);
     }
 }

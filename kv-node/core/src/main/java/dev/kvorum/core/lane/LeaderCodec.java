@@ -56,6 +56,8 @@ final class LeaderCodec {
     private static final int DEFERRED_PROPOSE_PART = 86;
     private static final int SYNC_DEFERRED = 87;
     private static final int PROPOSE_BY_REFERENCE = 89;
+    private static final int PROMISED_WITH_INTERVAL = 90;
+    private static final int PROPOSE_WITH_INTERVAL = 91;
 
     private LeaderCodec() {}
 
@@ -63,7 +65,8 @@ final class LeaderCodec {
         switch (message) {
             case Prepare(long id, int shard, Term term) -> term.write(begin(PREPARE, id, shard, out));
             case Promised(long id, int shard, Term term, Journal journal, long leastTime) -> {
-                int kind = kindFor(journal, PROMISED, PROMISED_WITH_SENDERS, PROMISED_WITH_PATCHES);
+                int kind = kindFor(
+                        journal, PROMISED, PROMISED_WITH_SENDERS, PROMISED_WITH_PATCHES, PROMISED_WITH_INTERVAL);
                 journal.writeRest(journal.write(term.write(begin(kind, id, shard, out))))
                         .putLong(leastTime);
             }
@@ -112,6 +115,11 @@ final class LeaderCodec {
             case PROMISED_WITH_PATCHES ->
                 new Promised(id, in.getShort(), Term.read(in), readWithPatches(in), in.getLong());
             case PROPOSE_WITH_PATCHES -> new Propose(id, in.getShort(), readWithPatches(in));
+            case PROMISED_WITH_INTERVAL ->
+                new Promised(
+                        id, in.getShort(), Term.read(in), readWithPatches(in).readInterval(in), in.getLong());
+            case PROPOSE_WITH_INTERVAL ->
+                new Propose(id, in.getShort(), readWithPatches(in).readInterval(in));
             case PROPOSE_PART -> new ProposePart(id, in.getShort(), PartialRound.read(in.getBytes()));
             case DEFERRED_PROPOSE -> readDeferred(id, in);
             case DEFERRED_PROPOSE_PART ->
@@ -145,7 +153,7 @@ final class LeaderCodec {
                     .toBytes();
             begin(DEFERRED_PROPOSE, propose.id(), propose.shard(), out).putBytes(bytes);
         } else {
-            int kind = kindFor(journal, PROPOSE, PROPOSE_WITH_SENDERS, PROPOSE_WITH_PATCHES);
+            int kind = kindFor(journal, PROPOSE, PROPOSE_WITH_SENDERS, PROPOSE_WITH_PATCHES, PROPOSE_WITH_INTERVAL);
             journal.writeRest(journal.write(begin(kind, propose.id(), propose.shard(), out)));
         }
     }
@@ -173,7 +181,10 @@ final class LeaderCodec {
                 in.getList(Long.BYTES, _ -> new Committed(Key.read(in), in.getLong(), in.getLong())));
     }
 
-    private static int kindFor(Journal journal, int plain, int withSenders, int withPatches) {
+    private static int kindFor(Journal journal, int plain, int withSenders, int withPatches, int withInterval) {
+        if (journal.interval() != 0) {
+            return withInterval;
+        }
         if (!journal.patches().isEmpty()) {
             return withPatches;
         }

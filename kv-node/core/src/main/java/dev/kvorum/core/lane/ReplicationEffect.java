@@ -1,6 +1,7 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Durability;
@@ -149,6 +150,9 @@ public sealed interface ReplicationEffect {
      * {@link Store} that was already reported durable, or that the hash tree has shown.
      */
     record Pin(long id, int shard, SlotRange slots) implements OfCut {}
+
+    /** For the node's {@code LogRunner}. */
+    record Logged(LogNews news) implements ReplicationEffect {}
 
     /** A part of a joint cut waits twice: when it has caught up, and when its shard is closed and without intents. */
     record CutWaits(long id) implements OfCut {}

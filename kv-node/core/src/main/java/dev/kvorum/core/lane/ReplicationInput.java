@@ -1,6 +1,7 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.log.LogOrder;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Explanation;
@@ -92,6 +93,9 @@ public sealed interface ReplicationInput {
 
     /** News of a stream, by which a shard is copied. */
     sealed interface OfStream extends ReplicationInput permits StreamInput {}
+
+    /** The node's order about the change log. The shell gives each to all lanes, in their order. */
+    record LogOrdered(LogOrder order) implements ReplicationInput {}
 
     /** Work that the rest of the node asks of a lane's repair. */
     sealed interface ForRepair extends ReplicationInput {}

@@ -203,5 +203,10 @@ final class Leader implements Leading.Publisher {
         public OptionalLong oldestIntentRound() {
             return transactions.oldestIntentRound();
         }
+
+        @Override
+        public boolean hasIntentUpTo(long interval) {
+            return transactions.hasIntentUpTo(interval);
+        }
     }
 }

@@ -24,6 +24,7 @@ import dev.kvorum.core.lane.ReplicationInput.OfNotes;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.lane.clear.ClearMarks;
+import dev.kvorum.core.lane.log.LogOrder;
 import dev.kvorum.core.lane.state.Claim;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LocalObjects;
@@ -288,6 +289,11 @@ public final class Leaders implements Leading {
         byShard.remove(leader.leadership.shard);
         due.remove(leader);
         leader.end(handovers);
+    }
+
+    public void onLogOrder(LogOrder order) {
+        here.recorder.onOrder(order);
+        byShard.values().forEach(leader -> leader.journal.onLogOrder());
     }
 
     // ---- time

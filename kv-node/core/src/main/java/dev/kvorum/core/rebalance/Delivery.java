@@ -98,6 +98,7 @@ final class Delivery {
         unanswered.put(id, parcel);
         dueMs = here.nowMs() + ANSWER_MS;
         StoredObject stored = parcel.stored();
+        here.recorder.recordRepair(stored.key(), stored.object());
         var write = new WriteReplica(id, row.epoch(), stored.key(), stored.object(), Durability.FSYNC, ANSWER_MS);
         here.send(parcel.replica(), new HandOver(write));
     }

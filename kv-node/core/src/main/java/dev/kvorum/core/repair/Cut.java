@@ -52,6 +52,7 @@ final class Cut {
     private Extent extent = Extent.WHOLE;
     private long deadlineMs = Long.MAX_VALUE;
     private long wallMs;
+    private long horizonMs;
     private ClearMarks marks = ClearMarks.NONE;
 
     Cut(LaneState here, Leading leading, CutAsked asked, CatchUp catchUp) {
@@ -108,8 +109,13 @@ final class Cut {
         if (stage == Stage.PAUSING && (publisher == null || publisher.isIdle())) {
             stage = Stage.PINNING;
             wallMs = here.wallMs();
+            horizonMs = horizonMs();
             here.emit(new ReplicationEffect.Pin(id, order.shard(), order.slots()));
         }
+    }
+
+    private long horizonMs() {
+        return order.isBase() ? Math.max(1, here.horizons.ms(order.shard())) : 0;
     }
 
     private boolean isInterrupted() {
@@ -155,8 +161,9 @@ final class Cut {
     }
 
     void onPinned() {
-        CutResult taken = new CutResult.Taken(extent, wallMs, marks);
-        if (isInterrupted()) {
+        CutResult taken = new CutResult.Taken(extent, wallMs, marks, horizonMs);
+        // Neither horizon need fit a snapshot that was taken while a sweep raised it.
+        if (isInterrupted() || horizonMs != horizonMs()) {
             end(Refused.INTERRUPTED);
         } else if (publisher == null) {
             end(taken);

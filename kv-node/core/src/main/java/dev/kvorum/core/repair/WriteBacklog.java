@@ -16,8 +16,10 @@ import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.lane.state.Replica;
 import dev.kvorum.core.lane.state.Settling;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.BitSet;
@@ -42,7 +44,7 @@ public final class WriteBacklog {
     /** Staged writes of one key do not replace each other. So at this size a shard is replayed, and copied by pages. */
     private static final long MAX_SHARD_BYTES = 256L << 20;
 
-    private record Unsynced(int slot, AfterStore.AckTo ack) {}
+    private record Unsynced(Key key, KvObject object, AfterStore.AckTo ack) {}
 
     private final LaneState here;
     private final LocalObjects objects;
@@ -108,7 +110,7 @@ public final class WriteBacklog {
     private void stage(WriteReplica write, AfterStore.AckTo ack) {
         long id = here.nextId();
         Note note = Replay.note(new StoredObject(write.key(), write.object()), here.session(), id);
-        unsynced.put(id, new Unsynced(write.key().slot(), ack));
+        unsynced.put(id, new Unsynced(write.key(), write.object(), ack));
         here.trace(Event.WRITE_STAGED, ack.shard());
         here.emit(new ReplicationEffect.WriteNotes(id, List.of(note)));
         count(ack.shard(), note.sizeBytes());
@@ -133,6 +135,7 @@ public final class WriteBacklog {
     void onNotes(OfNotes answer) {
         Unsynced write = unsynced.remove(answer.id());
         if (write != null && answer instanceof NotesWritten) {
+            here.recorder.copy(write.ack.node(), write.key, write.object);
             replica.onDurable(write.ack);
         } else if (write != null) {
             replica.onNotDurable(write.ack);
@@ -144,7 +147,7 @@ public final class WriteBacklog {
     /** Whether a staged write or an ingestion from before the round is still on its way to the disk. */
     public boolean hasAny(Settling.Round round, long lastId) {
         IntPredicate concerns = slot -> round.concerns(here.ring().shardOf(slot));
-        return unsynced.anyUpTo(lastId, write -> concerns.test(write.slot))
+        return unsynced.anyUpTo(lastId, write -> concerns.test(write.key.slot()))
                 || ingestions.anyUpTo(
                         lastId,
                         slots -> IntStream.range(slots.first(), slots.end()).anyMatch(concerns));
@@ -191,7 +194,7 @@ public final class WriteBacklog {
             return;
         }
         replays.forEach((shard, replay) -> {
-            if (replay.isDue() && !unsynced.anyUpTo(Long.MAX_VALUE, write -> replay.slots.contains(write.slot))) {
+            if (replay.isDue() && !unsynced.anyUpTo(Long.MAX_VALUE, write -> replay.slots.contains(write.key.slot()))) {
                 replay.read();
             }
             replayed.set(shard, replay.isDone());

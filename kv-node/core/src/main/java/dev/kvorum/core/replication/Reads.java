@@ -205,6 +205,7 @@ final class Reads {
     }
 
     private void send(ReadOperation read, NodeId replica) {
+        here.recorder.recordRepair(read.request.key(), read.merged);
         if (replica.equals(here.self)) {
             here.explanations.onStoring(read.id, read.merged);
             objects.modify(new Merge(

@@ -142,6 +142,9 @@ final class WriteOperation extends ClientOperation implements LocalObjects.Clien
      */
     long lastDeadlineMs;
 
+    /** The interval of the change log in which the write was sent. */
+    long recordedIn;
+
     WriteOperation(
             long id, Origin origin, ClientRequest request, Operation.Write operation, int shard, long deadlineMs) {
         super(id, origin, request, shard, deadlineMs);

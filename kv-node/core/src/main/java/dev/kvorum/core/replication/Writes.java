@@ -298,6 +298,8 @@ final class Writes {
     private void replicate(WriteOperation lead) {
         here.explanations.onStoring(lead.id, lead.written);
         lead.sentUnder = here.table().row(lead.shard);
+        lead.recordedIn = here.recorder.open();
+        here.recorder.recordChange(lead.recordedIn, lead.key(), lead.written);
         int slot = lead.key().slot();
         Store store = objects.store(
                 lead.key(), lead.local, lead.written, lead.levels().durability(), new AfterStore.CountSelf(lead.id));
@@ -506,6 +508,10 @@ final class Writes {
         WriteOperation lead = write.lead;
         if (write != lead) {
             operations.remove(write.id);
+        }
+        if (lead.isSent() && lead.recordedIn < here.recorder.open()) {
+            // A backup that has begun since the first record need not hold the write.
+            here.recorder.record(here.recorder.open(), lead.key(), lead.written);
         }
         if (--lead.open == 0) {
             operations.remove(lead.id);

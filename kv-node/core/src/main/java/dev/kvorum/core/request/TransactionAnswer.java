@@ -39,8 +39,17 @@ public sealed interface TransactionAnswer {
         }
     }
 
-    /** The leader of these slots has written pages, prepared, committed or aborted. */
-    record Done(SlotRange slots) implements TransactionAnswer {}
+    /**
+     * The leader of these slots has written pages, prepared, committed or aborted.
+     *
+     * @param interval of the change log, which was open at that leader when it answered
+     */
+    record Done(SlotRange slots, long interval) implements TransactionAnswer {
+        /** The interval is added when the answer leaves. */
+        public Done(SlotRange slots) {
+            this(slots, 0);
+        }
+    }
 
     /** Messages carry the ordinal. */
     enum Status implements TransactionAnswer {

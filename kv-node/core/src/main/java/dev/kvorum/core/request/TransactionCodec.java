@@ -29,11 +29,13 @@ final class TransactionCodec {
     private static final int ASK = 5;
     private static final int LIST_KEYS = 6;
     private static final int WRITE_PAGES = 7;
+    private static final int COMMIT_IN_INTERVAL = 8;
 
     private static final int LOCKED = 1;
     private static final int DONE = 2;
     private static final int STATUS = 3;
     private static final int LISTED = 4;
+    private static final int DONE_IN_INTERVAL = 5;
 
     private TransactionCodec() {}
 
@@ -54,7 +56,9 @@ final class TransactionCodec {
             }
             case WritePages write ->
                 Changes.write(write.objects(), out.putByte(WRITE_PAGES).putLong(write.stamp()));
-            case Commit _ -> out.putByte(COMMIT);
+            case Commit commit when commit.interval() == 0 -> out.putByte(COMMIT);
+            case Commit(var _, long interval, boolean isAdopted) ->
+                out.putByte(COMMIT_IN_INTERVAL).putVar(interval).putByte(isAdopted ? 1 : 0);
             case Abort _ -> out.putByte(ABORT);
             case Ask _ -> out.putByte(ASK);
         }
@@ -69,7 +73,8 @@ final class TransactionCodec {
             case PREPARE ->
                 new Prepare(attempt, in.getLong(), in.getLong(), Growth.read(in), in.getByte() != 0, Changes.read(in));
             case WRITE_PAGES -> new WritePages(attempt, in.getLong(), Changes.read(in));
-            case COMMIT -> new Commit(attempt);
+            case COMMIT -> new Commit(attempt, 0, false);
+            case COMMIT_IN_INTERVAL -> new Commit(attempt, in.getVar(), in.getByte() != 0);
             case ABORT -> new Abort(attempt);
             case ASK -> new Ask(attempt);
             default -> throw new MalformedException("transaction message " + tag);
@@ -88,7 +93,11 @@ final class TransactionCodec {
                 out.putLong(listed.count()).putLong(listed.skipped()).putLong(listed.steps());
                 writeOptional(listed.next(), out);
             }
-            case Done(SlotRange slots) -> slots.write(out.putByte(DONE));
+            case Done(SlotRange slots, long interval) when interval == 0 -> slots.write(out.putByte(DONE));
+            case Done(SlotRange slots, long interval) -> {
+                slots.write(out.putByte(DONE_IN_INTERVAL));
+                out.putVar(interval);
+            }
             case Status status -> out.putByte(STATUS).putEnum(status);
         }
         return out;
@@ -107,6 +116,7 @@ final class TransactionCodec {
                         in.getLong(),
                         readOptional(in));
             case DONE -> new Done(SlotRange.read(in));
+            case DONE_IN_INTERVAL -> new Done(SlotRange.read(in), in.getVar());
             case STATUS -> in.getEnum(Status.values());
             default -> throw new MalformedException("transaction answer " + tag);
         };

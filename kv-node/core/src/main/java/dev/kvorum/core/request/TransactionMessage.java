@@ -99,8 +99,13 @@ public sealed interface TransactionMessage {
         }
     }
 
-    /** Replaces the attempt's intents by their objects. */
-    record Commit(AttemptId attempt) implements TransactionMessage {}
+    /**
+     * Replaces the attempt's intents by their objects.
+     *
+     * @param interval of the change log, to which the decision belongs
+     * @param isAdopted whether it may also belong to an earlier one, because an earlier term has made it
+     */
+    record Commit(AttemptId attempt, long interval, boolean isAdopted) implements TransactionMessage {}
 
     /** Drops the attempt's locks and intents. */
     record Abort(AttemptId attempt) implements TransactionMessage {}

@@ -2,6 +2,7 @@ package dev.kvorum.core.version;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -181,6 +182,12 @@ public final class KvObject {
      */
     public KvObject withoutExpiredValues() {
         return overwriteAll(Sibling.tombstone(new Dot(digest(), 1), highestHlc(), new byte[0]));
+    }
+
+    /** The object as if these siblings had been replaced. */
+    public KvObject without(Predicate<Sibling> unwanted) {
+        Sibling[] kept = Arrays.stream(siblings).filter(unwanted.negate()).toArray(Sibling[]::new);
+        return kept.length == siblings.length ? this : new KvObject(kept, version);
     }
 
     /**

@@ -162,7 +162,8 @@ final class Samples {
                 random.nextBoolean() ? List.of() : List.of(sender),
                 random.nextBoolean()
                         ? List.of()
-                        : List.of(new Patch(new Key(1, new byte[12]), id, id + 7, new byte[random.nextInt(9)])));
+                        : List.of(new Patch(new Key(1, new byte[12]), id, id + 7, new byte[random.nextInt(9)])),
+                random.nextBoolean() ? 0 : random.nextInt(99_999));
         var release = new LeaderMessage.Release(id - random.nextInt(2), random.nextLong(), SlotRange.ofSlot(shard));
         var asker = new NodeId(random.nextLong(), id, shard);
         var ticket = new LeaderMessage.Ticket(id, term, random.nextInt(9_999), release);

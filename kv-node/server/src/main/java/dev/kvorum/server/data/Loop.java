@@ -469,6 +469,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
             case StreamEffect stream -> node.streams().perform(stream);
+            case ReplicationEffect.Logged _ -> throw new IllegalStateException("no change log was ordered");
             case ReplicationEffect.OfCut cut -> store().pins.perform(cut);
             case ReplicationEffect.RingBehind behind -> LOG.debug("a peer acts under a newer ring: {}", behind);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);

@@ -321,6 +321,7 @@ public final class Loop implements LaneLoop.Shell {
                 node.streams().perform(pull);
             }
             case StreamEffect stream -> node.streams().perform(stream);
+            case ReplicationEffect.Logged _ -> throw new IllegalStateException("no change log was ordered");
             case ReplicationEffect.OfCut cut -> pins.perform(cut);
             case ReplicationEffect.RingBehind behind -> world.tell(node, behind::toString);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));

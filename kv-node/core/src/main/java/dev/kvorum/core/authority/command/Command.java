@@ -2,6 +2,7 @@ package dev.kvorum.core.authority.command;
 
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.log.LogChange;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Checks;
@@ -51,6 +52,7 @@ public sealed interface Command {
             case PutUser ignored -> true;
             case DeleteUser ignored -> true;
             case ChangeJobs(JobChange change) -> change instanceof JobChange.Ask;
+            case ChangeTheLog ignored -> false;
         };
     }
 
@@ -203,6 +205,9 @@ public sealed interface Command {
 
     /** Changes the record of backups and other jobs. Needs feature level 11. */
     record ChangeJobs(JobChange change) implements Command {}
+
+    /** Changes the state of the change log. Needs feature level 22. */
+    record ChangeTheLog(LogChange change) implements Command {}
 
     /** Sets a number that applies to the whole cluster. */
     record SetSetting(ClusterSetting setting, long value) implements Command {}

@@ -23,6 +23,7 @@ import dev.kvorum.core.authority.command.Command.Retire;
 import dev.kvorum.core.authority.command.Command.SetSetting;
 import dev.kvorum.core.authority.command.Command.SplitShards;
 import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.log.LogChange;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
@@ -61,6 +62,7 @@ final class CommandCodec {
     private static final int PACE_MOVES = 23;
     private static final int NOTE_SILENT = 24;
     private static final int REPORTS = 25;
+    private static final int CHANGE_THE_LOG = 26;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -96,6 +98,7 @@ final class CommandCodec {
             case Command.PaceMoves(String change, MovePace pace, NodeId node) ->
                 node.write(out.putByte(PACE_MOVES).putText(change).putEnum(pace));
             case Command.ChangeJobs(JobChange change) -> change.write(out.putByte(CHANGE_JOBS));
+            case Command.ChangeTheLog(LogChange change) -> change.write(out.putByte(CHANGE_THE_LOG));
             case PutUser put -> write(put, out);
             case DeleteUser(String name) -> out.putByte(DELETE_USER).putText(name);
         }
@@ -150,7 +153,11 @@ final class CommandCodec {
 
     static Command read(WireReader in) {
         int kind = in.getByte();
-        return kind == CHANGE_JOBS ? new Command.ChangeJobs(JobChange.read(in)) : read(kind, in);
+        return switch (kind) {
+            case CHANGE_JOBS -> new Command.ChangeJobs(JobChange.read(in));
+            case CHANGE_THE_LOG -> new Command.ChangeTheLog(LogChange.read(in));
+            default -> read(kind, in);
+        };
     }
 
     private static Command read(int kind, WireReader in) {

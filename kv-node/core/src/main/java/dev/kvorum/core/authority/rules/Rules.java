@@ -137,6 +137,7 @@ public final class Rules {
         if (!refused) {
             Moves.advance(draft);
             Backups.requireJointCut(draft);
+            ChangeLogs.follow(state, entry.command(), draft);
         }
         return new Applied(refused ? state : draft.toState(), index, answer);
     }
@@ -176,6 +177,7 @@ public final class Rules {
             case Command.NoteSilent(List<NodeId> nodes) -> RingChanges.noteSilent(draft, nodes);
             case SplitShards(int number) -> Backups.split(draft, number);
             case Command.ChangeJobs(var change) -> Backups.change(draft, change);
+            case Command.ChangeTheLog(var change) -> ChangeLogs.change(draft, change);
             case Command.PaceMoves report -> RingChanges.pace(draft, report);
             case MoveHome move -> RingChanges.moveHome(draft, move);
             case OpenSession(String operator) -> open(draft, operator);
@@ -313,7 +315,7 @@ public final class Rules {
     }
 
     /** The first multiple of {@link #RECOVERY_BLOCK} above the number. */
-    private static long block(long number) {
+    static long block(long number) {
         return (number / RECOVERY_BLOCK + 1) * RECOVERY_BLOCK;
     }
 }

@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -53,7 +54,8 @@ public record AuthorityState(
         Recents recents,
         RingHistory history,
         Users users,
-        Jobs jobs) {
+        Jobs jobs,
+        ChangeLog changeLog) {
 
     /** The state before the first log entry. */
     public static final AuthorityState EMPTY = new AuthorityState(
@@ -70,7 +72,8 @@ public record AuthorityState(
             Recents.NONE,
             RingHistory.NONE,
             Users.NONE,
-            Jobs.NONE);
+            Jobs.NONE,
+            ChangeLog.NONE);
 
     public static final int MAX_NODES = 1_024;
 
@@ -222,7 +225,7 @@ public record AuthorityState(
 
     /**
      * Whether both states are equal in everything that a node needs to serve requests. Only the stored results of
-     * recent commands, which serve to detect retries, and the jobs may differ.
+     * recent commands, which serve to detect retries, the jobs and the change log may differ.
      */
     public boolean isEqualForNodes(AuthorityState other) {
         return epoch == other.epoch

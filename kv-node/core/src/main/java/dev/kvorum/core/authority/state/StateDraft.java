@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.command.VolumeId;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
@@ -39,6 +40,7 @@ public final class StateDraft {
     public RingHistory history;
     public Users users;
     public Jobs jobs;
+    public ChangeLog changeLog;
 
     private final long formerEpoch;
 
@@ -58,6 +60,7 @@ public final class StateDraft {
         history = state.history();
         users = state.users();
         jobs = state.jobs();
+        changeLog = state.changeLog();
     }
 
     public AuthorityState toState() {
@@ -75,7 +78,8 @@ public final class StateDraft {
                 recents,
                 history,
                 users,
-                jobs);
+                jobs,
+                changeLog);
     }
 
     /**

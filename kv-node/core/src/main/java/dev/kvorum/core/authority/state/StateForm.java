@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.Texts;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.Checksum;
@@ -33,6 +34,7 @@ import java.util.function.Function;
  * key 4    ring changes and shard splits; absent until the first one
  * key 5    users; absent until the first one
  * key 6    jobs; absent until the first one
+ * key 7    the change log; absent until it is first switched on
  * key 16+k shards 64k to 64k+63
  * </pre>
  */
@@ -51,6 +53,7 @@ public final class StateForm {
     private static final int HISTORY = 4;
     private static final int USERS = 5;
     private static final int JOBS = 6;
+    private static final int CHANGE_LOG = 7;
     private static final int FIRST_SHARDS = 16;
     private static final int SHARDS_EACH = 64;
     private static final int MAX_SHARDS = 16_384;
@@ -164,6 +167,9 @@ public final class StateForm {
         if (!state.jobs().equals(before.jobs())) {
             sections.put(JOBS, state.jobs().encode());
         }
+        if (!state.changeLog().equals(before.changeLog())) {
+            sections.put(CHANGE_LOG, state.changeLog().encode());
+        }
     }
 
     private static void putShards(List<ShardState> before, List<ShardState> shards, Map<Integer, byte[]> sections) {
@@ -210,6 +216,8 @@ public final class StateForm {
             draft.history = left.containsKey(HISTORY) ? whole(take(left, HISTORY), RingHistory::read) : draft.history;
             draft.users = left.containsKey(USERS) ? whole(take(left, USERS), Users::read) : draft.users;
             draft.jobs = left.containsKey(JOBS) ? whole(take(left, JOBS), Jobs::read) : draft.jobs;
+            draft.changeLog =
+                    left.containsKey(CHANGE_LOG) ? whole(take(left, CHANGE_LOG), ChangeLog::read) : draft.changeLog;
             for (int first = 0; first < shards; first += SHARDS_EACH) {
                 readShards(
                         draft, Math.min(shards, first + SHARDS_EACH), take(left, FIRST_SHARDS + first / SHARDS_EACH));

@@ -29,7 +29,9 @@ public final class BackupFailure extends RuntimeException {
         WRITES_FAILED,
         /** This node's own disk is full or has failed. */
         NODE_DISK,
-        CANCELLED;
+        CANCELLED,
+        /** No point of the change log is at the time that was asked for. */
+        NO_POINT;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -24,11 +24,11 @@ public record StoredFile(SlotRange slots, long sizeBytes, String sha256) {
         Checks.require(SHA.matcher(sha256).matches(), "sha256", sha256, "use 64 hexadecimal digits");
     }
 
-    static StoredFile read(WireReader in) {
+    public static StoredFile read(WireReader in) {
         return new StoredFile(SlotRange.read(in), in.getVar(), HexFormat.of().formatHex(in.getRaw(SHA_BYTES)));
     }
 
-    void write(WireWriter out) {
+    public void write(WireWriter out) {
         slots.write(out);
         out.putVar(sizeBytes).putRaw(HexFormat.of().parseHex(sha256));
     }

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param files the hash list, then the pieces in order; none if nothing has changed since what it builds on
  * @param earlier the attempts of the same backup on which this one builds as on the parent, oldest first. Their own
  *     lists of earlier attempts are empty
+ * @param horizonMs in a base of the change log, the range has each key that has died since this time; otherwise 0
  */
 public record StoredRange(
         SlotRange slots,
@@ -23,7 +24,8 @@ public record StoredRange(
         Contents contents,
         String keyId,
         List<StoredFile> files,
-        List<StoredRange> earlier) {
+        List<StoredRange> earlier,
+        long horizonMs) {
 
     public StoredRange {
         files = List.copyOf(files);
@@ -33,7 +35,7 @@ public record StoredRange(
     }
 
     public StoredRange(SlotRange slots, long attempt, Contents contents, String keyId, List<StoredFile> files) {
-        this(slots, attempt, contents, keyId, files, List.of());
+        this(slots, attempt, contents, keyId, files, List.of(), 0);
     }
 
     public static StoredRange read(WireReader in) {
@@ -43,18 +45,23 @@ public record StoredRange(
                 new Contents(in.getVar(), in.getLong(), in.getVar(), in.getLong()),
                 in.getText(),
                 in.getList(StoredFile.SHA_BYTES, StoredFile::read),
-                in.getList(Long.BYTES, StoredRange::read));
+                in.getList(Long.BYTES, StoredRange::read),
+                in.getVar());
     }
 
     public void write(WireWriter out) {
         slots.write(out);
         out.putLong(attempt).putVar(contents.keys()).putLong(contents.hash()).putVar(contents.bytes());
         out.putLong(contents.highestHlc()).putText(keyId).putList(files, file -> file.write(out));
-        out.putList(earlier, range -> range.write(out));
+        out.putList(earlier, range -> range.write(out)).putVar(horizonMs);
     }
 
     public StoredRange withEarlier(List<StoredRange> attempts) {
-        return new StoredRange(slots, attempt, contents, keyId, files, attempts);
+        return new StoredRange(slots, attempt, contents, keyId, files, attempts, horizonMs);
+    }
+
+    public StoredRange withHorizon(long ms) {
+        return new StoredRange(slots, attempt, contents, keyId, files, earlier, ms);
     }
 
     /** The earlier attempts and then this one, each on its own. Those without files are left out. */

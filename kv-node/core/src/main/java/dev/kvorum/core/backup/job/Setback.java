@@ -57,11 +57,11 @@ public record Setback(String code, String message) {
         return Stream.of(codes).map(Code::word).anyMatch(code::equals);
     }
 
-    static Setback read(WireReader in) {
+    public static Setback read(WireReader in) {
         return new Setback(in.getText(), in.getText());
     }
 
-    void write(WireWriter out) {
+    public void write(WireWriter out) {
         out.putText(code).putText(message);
     }
 }

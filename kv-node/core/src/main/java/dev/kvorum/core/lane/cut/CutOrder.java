@@ -11,8 +11,14 @@ import dev.kvorum.core.ring.SlotRange;
  * @param weakestWrite the smallest write quorum that any bucket ever had
  * @param least {@link Extent#PARTIAL} to make do with the replicas that answer, if they are too few
  * @param closedMs for how long the shard may stay closed, if this is a part of a joint cut; otherwise 0
+ * @param isBase whether the change log will be replayed on top of the backup
  */
-public record CutOrder(int shard, SlotRange slots, long epoch, int weakestWrite, Extent least, int closedMs) {
+public record CutOrder(
+        int shard, SlotRange slots, long epoch, int weakestWrite, Extent least, int closedMs, boolean isBase) {
+
+    public CutOrder(int shard, SlotRange slots, long epoch, int weakestWrite, Extent least, int closedMs) {
+        this(shard, slots, epoch, weakestWrite, least, closedMs, false);
+    }
 
     /** A cut that waits for no other. */
     public CutOrder(int shard, SlotRange slots, long epoch, int weakestWrite, Extent least) {

@@ -10,8 +10,15 @@ public sealed interface CutResult {
      *
      * @param wallMs the cluster's time, by which the export tells which values have expired
      * @param marks the export must take each object as these show it
+     * @param horizonMs for a base of the change log, the shard's horizon and at least 1; otherwise 0. The snapshot has
+     *     each key that has died since then
      */
-    record Taken(CutOrder.Extent extent, long wallMs, ClearMarks marks) implements CutResult {}
+    record Taken(CutOrder.Extent extent, long wallMs, ClearMarks marks, long horizonMs) implements CutResult {
+
+        public Taken(CutOrder.Extent extent, long wallMs, ClearMarks marks) {
+            this(extent, wallMs, marks, 0);
+        }
+    }
 
     /** There is no cut, and a snapshot that was pinned must be released. */
     enum Refused implements CutResult {

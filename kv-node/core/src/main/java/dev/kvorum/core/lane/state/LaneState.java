@@ -67,6 +67,7 @@ public final class LaneState implements ShardOutlook, Host {
     /** The buckets whose cleared values are being deleted, in a shard that this lane leads. */
     public final BitSet beingCleared = new BitSet();
 
+    public final ChangeRecorder recorder = new ChangeRecorder(this);
     public final SlotHashes hashes;
     public final Throttle throttle;
     public final FullDisks disks;

@@ -440,6 +440,7 @@ public final class LocalObjects {
         }
         Submitted newest = newest(key);
         if (newest == null) {
+            here.recorder.onDurable(key, object, after);
             listener.onDurable(after);
         } else {
             newest.afters.add(after);
@@ -458,7 +459,10 @@ public final class LocalObjects {
         }
         pending.remove(entry.key, entry);
         end(entry);
-        entry.afters.forEach(listener::onDurable);
+        for (AfterStore after : entry.afters) {
+            here.recorder.onDurable(entry.key, entry.object, after);
+            listener.onDurable(after);
+        }
         if (entry.looks != null) {
             entry.looks.forEach(look -> listener.onSeen(look, entry.object));
         }

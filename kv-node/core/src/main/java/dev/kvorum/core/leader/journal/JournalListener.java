@@ -32,4 +32,7 @@ public interface JournalListener {
 
     /** The round of the oldest intent, for which a flush may have to wait (rule T16). */
     OptionalLong oldestIntentRound();
+
+    /** Whether the shard has an intent whose transaction may be decided in this interval of the change log. */
+    boolean hasIntentUpTo(long interval);
 }

@@ -149,7 +149,8 @@ final class JournalLog {
                 stored,
                 List.of(),
                 last.senders(),
-                patches.values().stream().flatMap(List::stream).toList());
+                patches.values().stream().flatMap(List::stream).toList(),
+                last.interval());
     }
 
     private static void join(Journal round, Map<Key, KvObject> objects, Map<Key, List<Patch>> patches) {

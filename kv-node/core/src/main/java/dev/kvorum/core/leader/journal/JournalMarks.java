@@ -21,6 +21,7 @@ public final class JournalMarks {
     private final Leadership leadership;
     private final Rounds rounds;
     private final JournalRecords records;
+    private final TermLog log;
     private final List<Leading.Listener> listeners;
 
     /** The revisions of the records, by bucket number. */
@@ -33,7 +34,13 @@ public final class JournalMarks {
     private long trimRound;
     private long trimmedMs;
 
-    JournalMarks(Leadership leadership, Rounds rounds, JournalRecords records, List<Leading.Listener> listeners) {
+    JournalMarks(
+            Leadership leadership,
+            Rounds rounds,
+            JournalRecords records,
+            TermLog log,
+            List<Leading.Listener> listeners) {
+        this.log = log;
         this.leadership = leadership;
         this.rounds = rounds;
         this.records = records;
@@ -77,8 +84,10 @@ public final class JournalMarks {
     }
 
     /** Called before anything of the round is answered or published. */
-    void onDecided(long number) {
+    void onDecided(Round decidedRound) {
+        long number = decidedRound.number;
         if (number == 1) {
+            recorded.forEach((bucket, revision) -> log.onMark(decidedRound, bucket, revision));
             for (int bucket : recorded.keySet()) {
                 listeners.forEach(each -> each.onMarkAdopted(leadership.shard, bucket));
             }
@@ -86,6 +95,7 @@ public final class JournalMarks {
         while (!undecided.isEmpty() && undecided.element().round <= number) {
             Undecided mark = undecided.remove();
             decided = decided.with(mark.bucket, mark.revision);
+            log.onMark(decidedRound, mark.bucket, mark.revision);
             listeners.forEach(each -> each.onCleared(leadership.shard, mark.bucket));
         }
     }

@@ -36,6 +36,10 @@ final class Round {
     Map<Key, Change> changes = new LinkedHashMap<>();
 
     long time;
+
+    /** Of the change log; 0 until the round is proposed. */
+    long interval;
+
     List<Journal.Sender> senders = List.of();
 
     /** How many changes still keep the round in the journal. */

@@ -47,6 +47,10 @@ final class Rounds {
         return next.number - 1;
     }
 
+    Round next() {
+        return next;
+    }
+
     /** Rule 3. */
     boolean hasDecided() {
         return decided > 0;

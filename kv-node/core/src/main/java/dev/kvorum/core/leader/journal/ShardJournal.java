@@ -61,6 +61,7 @@ public final class ShardJournal {
     public final JournalRecords records;
     public final JournalMarks marks;
     public final Completions completions;
+    public final TermLog log;
 
     private final LaneState here;
     private final Journals journals;
@@ -86,7 +87,8 @@ public final class ShardJournal {
         publishing = new Publishing(leadership, rounds, keys, listener, journals.publications);
         records = new JournalRecords(leadership, rounds, publishing);
         completions = new Completions(leadership, rounds, records);
-        marks = new JournalMarks(leadership, rounds, records, journals.listeners);
+        log = new TermLog(leadership, rounds);
+        marks = new JournalMarks(leadership, rounds, records, log, journals.listeners);
     }
 
     /** Rule 3. */
@@ -141,6 +143,7 @@ public final class ShardJournal {
 
     private void adopt(Journal journal) {
         leadership.clock.reach(journal.time());
+        log.adopt(journal);
         for (StoredObject stored : journal.objects()) {
             if (JournalRecords.isRecord(stored.key())) {
                 adoptRecord(stored);
@@ -151,7 +154,7 @@ public final class ShardJournal {
         publishing.startFlushes();
         adopted.adopt(journal);
         completions.adopt(journal);
-        journal.objects().stream().filter(StagedChange::isCommit).forEach(this::closeSlot);
+        journal.objects().stream().filter(StagedChange::isCommit).forEach(commit -> closeSlot(commit, Long.MAX_VALUE));
         proposer.propose(election.ancestors());
     }
 
@@ -187,6 +190,7 @@ public final class ShardJournal {
     /** Rule 21. */
     private void applyPatches(Held held) {
         KvObject page = adopted.apply(held.key, Objects.requireNonNull(held.object));
+        log.onPatched(held.key, page);
         leadership.becomeDue();
         if (page.isAbsent()) {
             held.round = 0;
@@ -282,12 +286,17 @@ public final class ShardJournal {
 
     /** Follows the {@link #change} of a commit record. Those who listen get these objects when it is decided. */
     public void commitStaged(StoredObject commit, List<StoredObject> ofClients) {
-        rounds.addStaged(ofClients);
-        closeSlot(commit);
+        commitStaged(commit, ofClients, Long.MAX_VALUE);
     }
 
-    private void closeSlot(StoredObject commit) {
-        var publication = new StagedPublication(commit);
+    /** The same for a transaction that was decided in this interval of the change log. */
+    public void commitStaged(StoredObject commit, List<StoredObject> ofClients, long decidedIn) {
+        rounds.addStaged(ofClients);
+        closeSlot(commit, decidedIn);
+    }
+
+    private void closeSlot(StoredObject commit, long decidedIn) {
+        var publication = new StagedPublication(commit, decidedIn);
         staged.add(publication);
         listener.onSlotClosed(commit.key(), () -> publication.goOn() && staged.remove(publication));
     }
@@ -323,7 +332,8 @@ public final class ShardJournal {
     }
 
     private void onDecided(Round round, Achieved by) {
-        marks.onDecided(round.number);
+        marks.onDecided(round);
+        log.onDecided(round);
         completions.onDecided(round.senders, by);
         listener.onProgress();
         if (round.number == 1) {
@@ -379,6 +389,16 @@ public final class ShardJournal {
         publishing.resume();
     }
 
+    // ---- the change log
+
+    public void onLogOrder() {
+        log.onOrder(publishing);
+    }
+
+    private boolean mayAddTo(long interval) {
+        return listener.hasIntentUpTo(interval) || staged.stream().anyMatch(each -> each.interval() <= interval);
+    }
+
     // ---- time
 
     /** Sends the round that this turn of the event loop has filled. */
@@ -386,6 +406,7 @@ public final class ShardJournal {
         publishing.beginMore();
         loadPatchedPages();
         publishing.answerFlushes();
+        log.goOn(this::mayAddTo);
         marks.renew(publishing);
         if (rounds.isNextDue()) {
             proposer.propose(List.of());
@@ -411,6 +432,9 @@ public final class ShardJournal {
         publishing.onTick();
         records.onTick();
         marks.onTick();
+        if (serves()) {
+            log.goOn(this::mayAddTo);
+        }
     }
 
     public void end() {
@@ -443,6 +467,7 @@ public final class ShardJournal {
             boolean isUrgent = rounds.isNextUrgent() || rounds.sent() == 0;
             Durability durability = isUrgent ? leadership.urgent() : leadership.deferred();
             Round round = rounds.closeNext();
+            log.onProposing(round);
             round.senders = completions.forRound();
             boolean mayBePartial = round.number > 1 && here.table().has(Feature.PARTIAL_ROUNDS);
             List<Patch> patches = mayBePartial ? patches(round) : adopted.patchesFor(round);
@@ -495,8 +520,15 @@ public final class ShardJournal {
                     objects.add(change.stored);
                 }
             }
-            var changes =
-                    new Journal(leadership.term, round.number, round.time, objects, List.of(), round.senders, patches);
+            var changes = new Journal(
+                    leadership.term,
+                    round.number,
+                    round.time,
+                    objects,
+                    List.of(),
+                    round.senders,
+                    patches,
+                    round.interval);
             PartialRound part = PartialRound.of(changes, rounds.published());
             rounds.resize(round, part.changes().length);
             CommitReferences references = round.hasObjectsOfIntents()
@@ -508,7 +540,15 @@ public final class ShardJournal {
         private Journal whole(Round round, List<Patch> patches, List<Journal.Ancestor> ancestors) {
             List<StoredObject> objects = rounds.repeatAll();
             rounds.resize(round, rounds.room.heldBytes() + (patches.isEmpty() ? 0 : adopted.sizeBytes()));
-            return new Journal(leadership.term, round.number, round.time, objects, ancestors, round.senders, patches);
+            return new Journal(
+                    leadership.term,
+                    round.number,
+                    round.time,
+                    objects,
+                    ancestors,
+                    round.senders,
+                    patches,
+                    round.interval);
         }
 
         void onTick() {
@@ -536,15 +576,23 @@ public final class ShardJournal {
         private final StagedChange.Reader reader;
         private final ArrayDeque<Key> unread;
         private final long memoryBytes;
+        private final Round ofCommit = rounds.next();
+        private final long decidedIn;
 
         private @Nullable Held loading;
         private boolean hasMemory;
 
-        StagedPublication(StoredObject commit) {
+        StagedPublication(StoredObject commit, long decidedIn) {
+            this.decidedIn = decidedIn;
             this.commit = commit;
             this.reader = new StagedChange.Reader(commit);
             this.unread = new ArrayDeque<>(StagedChange.chunksOf(commit));
             this.memoryBytes = Math.min(MAX_MEMORY_BYTES, 3L * unread.size() * StagedChange.CHUNK_BYTES);
+        }
+
+        /** Of the change log; 0 until the commit record is proposed. */
+        long interval() {
+            return Math.min(decidedIn, log.intervalOf(ofCommit));
         }
 
         /** Returns true once all objects are published, and the deletion of the record is in the journal. */
@@ -571,6 +619,7 @@ public final class ShardJournal {
             }
             Staging.delete(keys, commit, leadership.clock.nextTime());
             publishing.onStagedPublished(commit.key());
+            log.onStagedPublished();
             end();
             return true;
         }
@@ -584,6 +633,7 @@ public final class ShardJournal {
             // The commit record keeps its round in the journal, so these need not be counted there.
             var uncounted = new Round(number);
             for (StoredObject stored : reader.read(chunk.value())) {
+                log.onStaged(interval(), stored);
                 keys.adopt(stored, number);
                 publishing.publishAdopted(stored, uncounted);
             }

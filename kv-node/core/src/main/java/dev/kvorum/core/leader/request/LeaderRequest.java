@@ -403,7 +403,8 @@ public final class LeaderRequest {
     /** Leaves the confirmation to the node that has forwarded the request. */
     void answerUnconfirmed(Achieved by) {
         become(RequestState.ENDED);
-        ((Leading.Forwardable) call).answerUnconfirmed(journal.leadership.term, reply().with(by));
+        ((Leading.Forwardable) call)
+                .answerUnconfirmed(journal.leadership.term, leavingReply().with(by));
     }
 
     /** Sends the reply of its run, with its events and messages. */
@@ -413,7 +414,15 @@ public final class LeaderRequest {
     }
 
     private Acknowledgement acknowledgement() {
-        return new Acknowledgement(call, ticket, reply(), expired, writes);
+        return new Acknowledgement(call, ticket, leavingReply(), expired, writes);
+    }
+
+    /** Only now is it known in which intervals of the change log the rounds lie on which a vote relies. */
+    private ClientReply leavingReply() {
+        long interval = journal.leadership.here.recorder.open();
+        return interval != 0 && reply instanceof ClientReply.Participated(TransactionAnswer.Done vote, Achieved by)
+                ? new ClientReply.Participated(new TransactionAnswer.Done(vote.slots(), interval), by)
+                : reply();
     }
 
     /** Rule 14. Only a write that was proposed can have had an effect. */

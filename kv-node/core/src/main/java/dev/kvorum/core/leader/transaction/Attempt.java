@@ -488,7 +488,8 @@ final class Attempt {
         }
 
         private void onReply(ClientReply reply) {
-            if (reply instanceof ClientReply.Participated(Done _, Achieved by)) {
+            if (reply instanceof ClientReply.Participated(Done vote, Achieved by)) {
+                here.recorder.follow(vote.interval());
                 achieved = by;
                 awaited--;
                 goOn();

@@ -43,6 +43,11 @@ final class Branch {
     /** The round of its intents. */
     long preparedRound;
 
+    /** The intervals of the change log: the earliest to which the decision may belong, and that to which it does. */
+    long preparedIn;
+
+    long decidedIn;
+
     /** Whether the attempt needs no further lock anywhere, so that waiting for it cannot deadlock. */
     boolean hasAllLocks;
 

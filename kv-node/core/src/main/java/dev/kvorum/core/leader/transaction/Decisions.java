@@ -42,6 +42,9 @@ final class Decisions {
 
         final Retry retry = new Retry();
 
+        /** Of the change log; known once the round is decided. */
+        long interval;
+
         Decision(AttemptId attempt, Key key, long round) {
             this.attempt = attempt;
             this.key = key;
@@ -93,7 +96,9 @@ final class Decisions {
 
     void onDecided() {
         while (!undecided.isEmpty() && isDecided(undecided.element())) {
-            send(undecided.remove());
+            Decision decision = undecided.remove();
+            decision.interval = journal.log.decidedInterval();
+            send(decision);
         }
     }
 
@@ -110,7 +115,7 @@ final class Decisions {
                         leadership,
                         decision.key,
                         slot,
-                        new Commit(decision.attempt),
+                        new Commit(decision.attempt, decision.interval, decision.round == 1),
                         COMMIT_MS,
                         reply -> onReply(decision, shard, reply));
             }
@@ -119,7 +124,7 @@ final class Decisions {
 
     private void onReply(Decision decision, int shard, ClientReply reply) {
         decision.asked.remove(shard);
-        if (reply instanceof ClientReply.Participated(Done(SlotRange slots), var _)) {
+        if (reply instanceof ClientReply.Participated(Done(SlotRange slots, long _), var _)) {
             decision.slots.subSet(slots.first(), slots.end()).clear();
         }
         boolean isOver = decision.slots.isEmpty() || here.table().isDeleted(decision.key);

@@ -27,6 +27,7 @@ import dev.kvorum.core.request.TransactionAnswer.Done;
 import dev.kvorum.core.request.TransactionAnswer.Locked;
 import dev.kvorum.core.request.TransactionAnswer.Status;
 import dev.kvorum.core.request.TransactionMessage.Ask;
+import dev.kvorum.core.request.TransactionMessage.Commit;
 import dev.kvorum.core.request.TransactionMessage.ListKeys;
 import dev.kvorum.core.request.TransactionMessage.Lock;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
@@ -104,6 +105,11 @@ final class Participant {
                 .filter(branch -> !branch.intents.isEmpty())
                 .mapToLong(branch -> branch.preparedRound)
                 .min();
+    }
+
+    boolean hasIntentUpTo(long interval) {
+        return branches.values().stream()
+                .anyMatch(branch -> !branch.intents.isEmpty() && branch.preparedIn <= interval);
     }
 
     /** Keeps transactions across slots from changing the shard, for a backup (rules T14 and T15). */
@@ -344,11 +350,16 @@ final class Participant {
     // ---- outcomes
 
     /** Rule T9. A commit needs neither room in the journal nor on the disk, because the vote has promised both. */
-    void onCommit(LeaderRequest job, AttemptId attempt) {
-        Branch branch = branches.get(attempt);
+    void onCommit(LeaderRequest job, Commit decision) {
+        here.recorder.follow(decision.interval());
+        Branch branch = branches.get(decision.attempt());
         if (branch == null || branch.intents.isEmpty()) {
             confirm(job, changedRound, new Done(leadership.slots));
         } else if (branch.intents.stream().allMatch(this::canApply)) {
+            branch.decidedIn = decision.interval();
+            if (decision.isAdopted() && branch.preparedIn < decision.interval()) {
+                journal.log.onInDoubt(decision.interval());
+            }
             // A backup waits for the round, and so does a slot with a staged change.
             if (isClosed() || branch.intents.stream().anyMatch(intent -> intent.commitRecord() != null)) {
                 commit(job, branch);
@@ -363,7 +374,7 @@ final class Participant {
     private void commit(LeaderRequest job, Branch branch) {
         long revision = leadership.clock.nextTime();
         if (renewsAll(job, branch, revision)) {
-            branch.intents.forEach(intent -> apply(intent, revision));
+            branch.intents.forEach(intent -> apply(intent, revision, branch.decidedIn));
             end(branch);
             answerAfterNextRound(job);
         }
@@ -398,7 +409,7 @@ final class Participant {
             requests.load(job, missing);
             return false;
         }
-        change(loaded, revision);
+        change(loaded, revision, branch.decidedIn);
         branch.renewed.addAll(loaded.keySet());
         if (!missing.isEmpty()) {
             job.keys.reset();
@@ -407,29 +418,33 @@ final class Participant {
         return missing.isEmpty();
     }
 
-    private void apply(Intent intent, long revision) {
+    private void apply(Intent intent, long revision, long decidedIn) {
         Map<Key, KvObject> whole = new LinkedHashMap<>(intent.changes());
         whole.values().removeIf(Renewal::isWithheld);
-        change(whole, revision);
+        change(whole, revision, decidedIn);
         whole.forEach(journal::onCommitted);
         StoredObject commit = intent.commitRecord();
         if (commit != null) {
             journal.commitStaged(
                     at(revision, commit),
-                    intent.staged().stream().map(stored -> at(revision, stored)).toList());
+                    intent.staged().stream().map(stored -> at(revision, stored)).toList(),
+                    decidedIn);
         }
     }
 
     /** Puts the changes of the coordinator's own slot into the next round, and frees their keys. */
     void commitOwnSlot(Branch branch, Map<Key, KvObject> changes) {
-        change(changes, leadership.clock.nextTime());
+        change(changes, leadership.clock.nextTime(), Long.MAX_VALUE);
         locks.release(branch, key -> key.slot() == branch.attempt.slot());
         endIfEmpty(branch);
     }
 
-    private void change(Map<Key, KvObject> changes, long revision) {
-        changes.forEach((key, object) ->
-                changedRound = journal.change(at(revision, new StoredObject(key, object)), KvObject.ABSENT));
+    private void change(Map<Key, KvObject> changes, long revision, long decidedIn) {
+        changes.forEach((key, object) -> {
+            StoredObject stored = at(revision, new StoredObject(key, object));
+            changedRound = journal.change(stored, KvObject.ABSENT);
+            journal.log.onCommitted(decidedIn, stored);
+        });
     }
 
     /** Rule T8. */
@@ -680,6 +695,7 @@ final class Participant {
         /** Rule T1. */
         @Override
         public void write() {
+            branch.preparedIn = here.recorder.open();
             for (Intent intent : intents) {
                 journal.records.put(intent.key(), intent.toBytes());
                 keep(branch, intent);

@@ -57,6 +57,10 @@ public final class Transactions {
         return participant.oldestIntentRound();
     }
 
+    public boolean hasIntentUpTo(long interval) {
+        return participant.hasIntentUpTo(interval);
+    }
+
     /** Rule T14. */
     public Leading.Closing close(int maxMs) {
         return participant.close(maxMs);
@@ -122,7 +126,7 @@ public final class Transactions {
             case ListKeys list -> participant.onList(job, list);
             case WritePages write -> participant.onWritePages(job, write);
             case Prepare prepare -> participant.onPrepare(job, prepare);
-            case Commit(AttemptId attempt) -> participant.onCommit(job, attempt);
+            case Commit commit -> participant.onCommit(job, commit);
             case Abort(AttemptId attempt) -> participant.onAbort(job, attempt);
             case Ask(AttemptId attempt) -> onAsked(job, attempt);
         }

@@ -56,6 +56,11 @@ final class Desk {
         return state().jobs();
     }
 
+    /** Whether the change log will be replayed on top of the running backup. */
+    boolean writesBase() {
+        return state().changeLog().bases().running() != null;
+    }
+
     String nameOf(NodeId node) {
         NodeEntry entry = state().node(node);
         return entry == null ? node.toString() : entry.node().name();

@@ -16,6 +16,7 @@ import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.job.Subject;
+import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,12 +92,23 @@ final class Lead {
         hasGivenUp = false;
         if (isOverdue()) {
             giveUp();
+        } else if (awaitsChangeLog()) {
+            nextAtMs = desk.retryAtMs(1);
         } else if (job().phase() == Phase.WAITING) {
             AuthorityState before = desk.state();
             run(JobEffect.ListStore::new, JobInput.Listed.class, listed -> open(before, listed.catalogue()));
         } else if (job().tally().isWhole()) {
             finish();
         }
+    }
+
+    /** A backup that began before the nodes record would be no base of the change log, and another would follow. */
+    private boolean awaitsChangeLog() {
+        ChangeLog log = desk.state().changeLog();
+        return job().is(Kind.BACKUP, Phase.WAITING)
+                && log.settings().isOn()
+                && !log.bases().isSound()
+                && assignment.quietMs() < desk.config.awaitMs();
     }
 
     // ---- opening

@@ -215,7 +215,8 @@ final class OwnCuts {
                 part.epoch,
                 desk.state().weakestWrite(),
                 CutOrder.Extent.WHOLE,
-                closedMs());
+                closedMs(),
+                desk.writesBase());
         part.task = desk.start(task -> new JobEffect.HoldCut(task, order), result -> onEnded(part, result));
         byTask.put(part.task, part);
         become(part, Step.CATCHING_UP);

@@ -148,7 +148,7 @@ final class Ranges {
         }
         Extent least = mayBePartial(triesOf(range)) ? Extent.PARTIAL : Extent.WHOLE;
         long epoch = desk.state().shards().get(range).epoch();
-        var cut = new CutOrder(range, slots, epoch, desk.state().weakestWrite(), least);
+        var cut = new CutOrder(range, slots, epoch, desk.state().weakestWrite(), least, 0, desk.writesBase());
         return new JobEffect.TakeRange(task, job.subject(), cut);
     }
 

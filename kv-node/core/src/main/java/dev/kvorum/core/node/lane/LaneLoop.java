@@ -270,7 +270,7 @@ public final class LaneLoop {
             case ReplicationInput.AskLeader ask -> step(ask.lane(), input);
             case StreamInput news -> step(laneOf(news.id()), input);
             case ReplicationInput.OfCut news -> step(lanes.of(news.shard()), input);
-            case CheckAsked _, Tick _, RingChanged _ -> stepAll(input);
+            case CheckAsked _, Tick _, RingChanged _, ReplicationInput.LogOrdered _ -> stepAll(input);
             case ReplicationInput.OfPeers ignored -> stepAll(input);
             case ReplicationInput.StandingChanged ignored -> stepAll(input);
             case ReplicationInput.WasAway _, ReplicationInput.SpeedChanged _ -> stepAll(input);

@@ -344,6 +344,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
             case StreamInput news -> repair.onStream(news);
             case ReplicationInput.AskLeader ask -> watching.onAsked(ask.requestId(), ask.question());
             case ReplicationInput.ForRepair work -> repair.onWork(work);
+            case ReplicationInput.LogOrdered(var order) -> leaders.onLogOrder(order);
             case RingChanged change -> onRingChanged(change);
             case ReplicationInput.OfPeers change -> onPeersChanged(change);
             case StandingChanged(Standing standing) -> onStandingChanged(standing);
@@ -422,6 +423,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
         claims.onTick();
         here.deferrals.onTick(here.nowMs());
         leaders.onTick();
+        here.recorder.onTick(leaders::leads);
         coordinator.onTick();
         replica.onTick();
         objects.onTick();

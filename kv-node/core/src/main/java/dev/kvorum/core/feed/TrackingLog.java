@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  * The latest changed keys of one bucket in one shard and term, for all nodes whose clients track the bucket. Unlike a
  * {@link Feed}, it has no values, and a reader that has missed changes cannot catch up.
  */
-final class ChangeLog {
+final class TrackingLog {
 
     /** A log ends when nobody has asked for this long. */
     private static final int LEASE_MS = 2 * Feed.HOLD_MS;
@@ -40,7 +40,7 @@ final class ChangeLog {
     private long agedOffset;
     private long expiriesUntilMs = Long.MIN_VALUE;
 
-    ChangeLog(LaneState here, int bucket) {
+    TrackingLog(LaneState here, int bucket) {
         this.here = here;
         this.bucket = bucket;
         this.end = new LogPosition(here.session(), here.nextId(), 0);
@@ -116,7 +116,7 @@ final class ChangeLog {
             return Unanswered.FORGOTTEN;
         }
         List<KeyChange> newest = changes.reversed().stream().limit(count).toList();
-        return newest.stream().mapToLong(KeyChange::weightBytes).sum() > ChangeLogs.MAX_BYTES
+        return newest.stream().mapToLong(KeyChange::weightBytes).sum() > TrackingLogs.MAX_BYTES
                 ? Unanswered.FORGOTTEN
                 : new Logged(newest.reversed());
     }

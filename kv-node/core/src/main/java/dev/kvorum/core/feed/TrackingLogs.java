@@ -16,8 +16,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link ChangeLog}s of the shards that a lane leads, within a bounded amount of memory. */
-final class ChangeLogs implements Leading.Listener {
+/** The {@link TrackingLog}s of the shards that a lane leads, within a bounded amount of memory. */
+final class TrackingLogs implements Leading.Listener {
 
     /** For all logs of the lane, and for one answer. */
     static final int MAX_BYTES = 2 << 20;
@@ -54,12 +54,12 @@ final class ChangeLogs implements Leading.Listener {
 
     private final LaneState here;
     private final Leading leading;
-    private final TreeMap<Integer, Map<Integer, ChangeLog>> byShardAndBucket = new TreeMap<>();
+    private final TreeMap<Integer, Map<Integer, TrackingLog>> byShardAndBucket = new TreeMap<>();
     private final List<Search> searches = new ArrayList<>();
     private int logs;
     private long bytes;
 
-    ChangeLogs(LaneState here, Leading leading) {
+    TrackingLogs(LaneState here, Leading leading) {
         this.here = here;
         this.leading = leading;
     }
@@ -82,7 +82,7 @@ final class ChangeLogs implements Leading.Listener {
     }
 
     void onRead(int shard, ReadLog read, Consumer<Answer> door) {
-        ChangeLog log = find(shard, read.bucket());
+        TrackingLog log = find(shard, read.bucket());
         if (log == null) {
             door.accept(Unanswered.FORGOTTEN);
         } else {
@@ -90,16 +90,16 @@ final class ChangeLogs implements Leading.Listener {
         }
     }
 
-    private @Nullable ChangeLog find(int shard, int bucket) {
-        Map<Integer, ChangeLog> ofShard = byShardAndBucket.get(shard);
+    private @Nullable TrackingLog find(int shard, int bucket) {
+        Map<Integer, TrackingLog> ofShard = byShardAndBucket.get(shard);
         return ofShard == null ? null : ofShard.get(bucket);
     }
 
     @Override
     public void onDecided(int shard, long time, List<StoredObject> objects) {
-        Map<Integer, ChangeLog> ofShard = logs == 0 ? null : byShardAndBucket.get(shard);
+        Map<Integer, TrackingLog> ofShard = logs == 0 ? null : byShardAndBucket.get(shard);
         if (ofShard != null) {
-            for (ChangeLog log : ofShard.values()) {
+            for (TrackingLog log : ofShard.values()) {
                 bytes -= log.bytes();
                 log.onDecided(objects);
                 bytes += log.bytes();
@@ -118,8 +118,8 @@ final class ChangeLogs implements Leading.Listener {
     /** Takes from the largest logs first, and leaves room for some rounds. */
     private void trim() {
         for (int each = MAX_BYTES / 2; bytes > MAX_BYTES * 3 / 4; each /= 2) {
-            for (Map<Integer, ChangeLog> ofShard : byShardAndBucket.values()) {
-                for (ChangeLog log : ofShard.values()) {
+            for (Map<Integer, TrackingLog> ofShard : byShardAndBucket.values()) {
+                for (TrackingLog log : ofShard.values()) {
                     bytes -= log.bytes();
                     log.trim(each);
                     bytes += log.bytes();
@@ -131,8 +131,8 @@ final class ChangeLogs implements Leading.Listener {
     /** Its readers then have a gap, and tell their clients to drop everything. */
     @Override
     public void onCleared(int shard, int bucket) {
-        Map<Integer, ChangeLog> ofShard = byShardAndBucket.get(shard);
-        ChangeLog log = ofShard == null ? null : ofShard.remove(Key.inAllDatabases(bucket));
+        Map<Integer, TrackingLog> ofShard = byShardAndBucket.get(shard);
+        TrackingLog log = ofShard == null ? null : ofShard.remove(Key.inAllDatabases(bucket));
         if (log != null) {
             close(log);
         }
@@ -141,13 +141,13 @@ final class ChangeLogs implements Leading.Listener {
     @Override
     public void onTermEnded(int shard) {
         searches.forEach(search -> search.hasFailed |= search.shard == shard);
-        Map<Integer, ChangeLog> ofShard = byShardAndBucket.remove(shard);
+        Map<Integer, TrackingLog> ofShard = byShardAndBucket.remove(shard);
         if (ofShard != null) {
             ofShard.values().forEach(this::close);
         }
     }
 
-    private void close(ChangeLog log) {
+    private void close(TrackingLog log) {
         logs--;
         bytes -= log.bytes();
         log.close();
@@ -172,11 +172,11 @@ final class ChangeLogs implements Leading.Listener {
     }
 
     private Answer endOf(int shard, FindLogEnd question) {
-        ChangeLog log = find(shard, question.bucket());
+        TrackingLog log = find(shard, question.bucket());
         if (log == null && logs >= MAX_LOGS) {
             return Unanswered.OVERLOADED;
         } else if (log == null) {
-            log = new ChangeLog(here, question.bucket());
+            log = new TrackingLog(here, question.bucket());
             byShardAndBucket.computeIfAbsent(shard, _ -> new TreeMap<>()).put(log.bucket, log);
             logs++;
         }
@@ -185,7 +185,7 @@ final class ChangeLogs implements Leading.Listener {
         return log.end();
     }
 
-    private void noteExpiries(ChangeLog log) {
+    private void noteExpiries(TrackingLog log) {
         if (log.logsExpiries()) {
             here.trackedExpiries.set(Key.baseOf(log.bucket));
         }
@@ -195,8 +195,8 @@ final class ChangeLogs implements Leading.Listener {
         // The read's time limit also covers the wait for intents.
         searches.forEach(search -> search.hasFailed |= search.confirmation.isLate());
         here.trackedExpiries.clear();
-        for (Map<Integer, ChangeLog> ofShard : byShardAndBucket.values()) {
-            for (ChangeLog log : List.copyOf(ofShard.values())) {
+        for (Map<Integer, TrackingLog> ofShard : byShardAndBucket.values()) {
+            for (TrackingLog log : List.copyOf(ofShard.values())) {
                 if (log.isAbandoned() || !isTrackable(log.bucket)) {
                     ofShard.remove(log.bucket);
                     close(log);

@@ -1,0 +1,82 @@
+package dev.kvorum.core.backup.log;
+
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The name of a manifest of the change log. It says all that is needed to choose a point, so that listing the names is
+ * enough: {@code 000000001234_20270105T090000123Z_20270105T080000Z-3f9a_520_cf_17.json}.
+ *
+ * @param sequence one more than that of the manifest before, unless this one begins a log
+ * @param timeMs the point holds no change that was made after this time of the cluster's clock
+ * @param base null if the manifest gives no restorable point, and only adds its files to the next
+ * @param deletions how many keys were deleted one by one since the manifest before
+ */
+public record PointName(
+        long sequence, long timeMs, @Nullable Base base, Link link, boolean hasFlush, long deletions) {
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final Pattern FORM = Pattern.compile(
+            "(\\d{12,18})_(\\d{8}T\\d{9}Z)_(?:none|([\\w-]+?)_(\\d{1,18}))_([bpc])(f?)_(\\d{1,18})\\.json");
+
+    /** How a manifest follows those before it. Its name has the first letter. */
+    public enum Link {
+        /** Changes before it are missing, so no earlier base leads to it. */
+        BEGINS,
+        /** Nothing is missing, but for a while before it there has been no point. */
+        PAUSED,
+        CONTINUES
+    }
+
+    /** Empty unless the text is such a name. */
+    public static Optional<PointName> parse(String text) {
+        Matcher parts = FORM.matcher(text);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new PointName(
+                    Long.parseLong(parts.group(1)),
+                    Instant.from(TIME.parse(parts.group(2))).toEpochMilli(),
+                    parts.group(3) == null ? null : new Base(parts.group(3), Long.parseLong(parts.group(4))),
+                    Link.values()["bpc".indexOf(parts.group(5))],
+                    !parts.group(6).isEmpty(),
+                    Long.parseLong(parts.group(7))));
+        } catch (DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    static PointName read(WireReader in) {
+        return new PointName(
+                in.getVar(), in.getVar(), Base.read(in), in.getEnum(Link.values()), in.getByte() != 0, in.getVar());
+    }
+
+    void write(WireWriter out) {
+        Base.write(base, out.putVar(sequence).putVar(timeMs));
+        out.putEnum(link).putByte(hasFlush ? 1 : 0).putVar(deletions);
+    }
+
+    @Override
+    public String toString() {
+        return String.format(
+                Locale.ROOT,
+                "%012d_%s_%s_%c%s_%d.json",
+                sequence,
+                TIME.format(Instant.ofEpochMilli(timeMs)),
+                base == null ? "none" : base.backup() + "_" + base.from(),
+                Character.toLowerCase(link.name().charAt(0)),
+                hasFlush ? "f" : "",
+                deletions);
+    }
+}

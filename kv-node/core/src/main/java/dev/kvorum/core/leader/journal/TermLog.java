@@ -1,0 +1,179 @@
+package dev.kvorum.core.leader.journal;
+
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.log.LoggedMark;
+import dev.kvorum.core.lane.state.ChangeRecorder;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.KvObject;
+import java.util.ArrayDeque;
+import java.util.function.LongPredicate;
+
+/**
+ * What one term gives the change log: each decided round as a whole, and its word that an interval is complete (rules
+ * 1 to 5 of {@code docs/internals/change-log.md}).
+ */
+public final class TermLog {
+
+    /** Changes that a transaction has made in a later round, but that belong to the interval of its decision. */
+    private record Committed(long round, long interval, StoredObject stored) {}
+
+    private final Leadership leadership;
+    private final Rounds rounds;
+    private final ChangeRecorder recorder;
+    private final ArrayDeque<Committed> committed = new ArrayDeque<>(0);
+    private long session;
+    private long adoptedInterval;
+    private long adoptedTime;
+
+    /** The term cannot tell how its shard was at the end of any earlier interval. */
+    private long firstInterval;
+
+    private long sentInterval;
+    private long decidedInterval;
+
+    /** An interval is complete only when the first of these rounds is decided, and the second is published. */
+    private long awaitedRound;
+
+    private long unrecordedRound;
+
+    TermLog(Leadership leadership, Rounds rounds) {
+        this.leadership = leadership;
+        this.rounds = rounds;
+        this.recorder = leadership.here.recorder;
+        this.session = recorder.session();
+    }
+
+    /** The interval of the last round that is decided. */
+    public long decidedInterval() {
+        return decidedInterval;
+    }
+
+    /** Rule 3. */
+    void adopt(Journal journal) {
+        adoptedInterval = journal.interval();
+        adoptedTime = journal.time();
+        firstInterval = journal.interval();
+        recorder.follow(journal.interval());
+    }
+
+    /** Rule 1. */
+    void onProposing(Round round) {
+        round.interval = recorder.open();
+        sentInterval = round.interval;
+    }
+
+    /** The interval to which the changes of a proposed round belong. */
+    long intervalOf(Round round) {
+        return round.number == 1 ? adoptedInterval : round.interval;
+    }
+
+    /** Rule 4: the next round has this change of a transaction that was decided in that interval. */
+    public void onCommitted(long interval, StoredObject stored) {
+        if (recorder.session() != 0 && !StagedChange.isCommit(stored)) {
+            committed.add(new Committed(rounds.sent() + 1, interval, stored));
+        }
+    }
+
+    /** Rule 4: a transaction may belong to any interval up to this one, so the earlier ones give no point. */
+    public void onInDoubt(long interval) {
+        firstInterval = Math.max(firstInterval, interval);
+    }
+
+    void onDecided(Round round) {
+        decidedInterval = round.interval;
+        while (!committed.isEmpty() && committed.element().round <= round.number) {
+            Committed change = committed.remove();
+            if (change.interval < round.interval) {
+                recorder.record(change.interval, change.stored.key(), change.stored.object());
+            }
+        }
+        if (recorder.session() != 0) {
+            round.changes.values().forEach(change -> record(intervalOf(round), change.stored));
+        }
+        if (recorder.closing(leadership.shard) != 0) {
+            leadership.becomeDue();
+        }
+    }
+
+    private void record(long interval, StoredObject stored) {
+        Key key = stored.key();
+        if (JournalRecords.isRecord(key) || StagedChange.isCommit(stored)) {
+            return;
+        }
+        if (leadership.here.beingCleared.get(key.baseBucket())) {
+            // A flush is shown as such, and not again as the deletions that follow it.
+            recorder.record(interval, key, stored.object());
+        } else {
+            recorder.recordChange(interval, key, stored.object());
+        }
+    }
+
+    void onMark(Round round, int bucket, long revision) {
+        if (round.number > 1) {
+            recorder.recordFlush(round.interval, bucket);
+        }
+        var entry = new LoggedMark(bucket, leadership.slots, revision);
+        recorder.record(intervalOf(round), entry.key(), entry.object());
+    }
+
+    /** Rule 2: an object of a staged change. A later term may have deleted a chunk, but then no round follows. */
+    void onStaged(long interval, StoredObject stored) {
+        recorder.recordChange(interval, stored.key(), stored.object());
+    }
+
+    /** Rule 2: a page with its adopted patches. If this leader is deposed, it may have loaded a later one. */
+    void onPatched(Key key, KvObject page) {
+        awaitedRound = rounds.sent() + 1;
+        if (!page.isAbsent() && page.highestHlc() <= adoptedTime) {
+            recorder.record(adoptedInterval, key, page);
+        }
+    }
+
+    /** The deletion of a staged change's commit record is in the next round. */
+    void onStagedPublished() {
+        awaitedRound = rounds.sent() + 1;
+    }
+
+    /** Rule 8: what this term has decided so far is not recorded, so the replicas must get it as copies. */
+    void onOrder(Publishing publishing) {
+        if (session != recorder.session()) {
+            session = recorder.session();
+            unrecordedRound = rounds.sent() == 0 ? 0 : rounds.sent() + 1;
+        }
+        if (recorder.closing(leadership.shard) != 0) {
+            if (rounds.published() < unrecordedRound) {
+                publishing.flush(0, _ -> {});
+            }
+            leadership.becomeDue();
+        }
+    }
+
+    /**
+     * Tells the lane about the closing interval as soon as it can.
+     *
+     * @param isUnfinished whether an intent or a staged change may still add to an interval
+     */
+    void goOn(LongPredicate isUnfinished) {
+        long closing = recorder.closing(leadership.shard);
+        if (closing == 0) {
+            return;
+        }
+        if (closing < firstInterval) {
+            recorder.onTooLate(leadership.shard);
+        } else if (sentInterval <= closing || rounds.sent() < awaitedRound) {
+            rounds.withoutHurry(rounds::want);
+        } else if (isRecorded(closing) && !isUnfinished.test(closing)) {
+            recorder.onComplete(leadership.shard, leadership.slots);
+        }
+    }
+
+    /** Rule 2. Once a round of a later interval is decided, no successor can add to this one. */
+    private boolean isRecorded(long interval) {
+        return decidedInterval > interval
+                && rounds.decided() >= awaitedRound
+                && rounds.published() >= unrecordedRound
+                && rounds.adopted.isEmpty()
+                && committed.stream().noneMatch(change -> change.interval <= interval);
+    }
+}
