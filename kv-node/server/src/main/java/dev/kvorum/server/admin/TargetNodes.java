@@ -108,6 +108,7 @@ record TargetNodes(AuthorityState state, Weights weights, Set<NodeId> imagined) 
                 state.recents(),
                 state.history(),
                 state.users(),
-                state.jobs());
+                state.jobs(),
+                state.changeLog());
     }
 }

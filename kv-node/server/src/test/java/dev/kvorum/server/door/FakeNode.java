@@ -284,7 +284,8 @@ public final class FakeNode implements NodeView {
                 old.recents(),
                 old.history(),
                 old.users(),
-                old.jobs());
+                old.jobs(),
+                old.changeLog());
         founded = new CurrentRing(state, ring);
     }
 

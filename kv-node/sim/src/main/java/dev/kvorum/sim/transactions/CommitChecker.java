@@ -168,7 +168,7 @@ public final class CommitChecker {
                 require(isConfirmed, id, "T1: %s gets a vote that no majority has confirmed");
             }
             case TransactionMessage.Commit _
-            when answer instanceof TransactionAnswer.Done(SlotRange range) -> {
+            when answer instanceof TransactionAnswer.Done(SlotRange range, long _) -> {
                 require(!hasIntents(id, range), id, "T9: the intents of %s are reported gone before that is decided");
                 require(isConfirmed, id, "T9: the intents of %s are reported gone without a confirmation");
             }
