@@ -116,7 +116,7 @@ public final class ChangeLogDraft {
         open = Math.max(1, open);
     }
 
-    /** Rule 6. The attempt begins again, because the node may have lost copies of writes that follow it. */
+    /** Rule P6. The attempt begins again, because the node may have lost copies of writes that follow it. */
     private void join(NodeId node, long session, Cluster cluster) {
         if (!coverage.has(node, session)) {
             coverage = coverage.joined(node, session, cluster.rows());
@@ -158,7 +158,7 @@ public final class ChangeLogDraft {
         }
     }
 
-    /** Rule 6. Names a majority of one replica set that is not present; empty if there is none. */
+    /** Rule P6. Names a majority of one replica set that is not present; empty if there is none. */
     private static String lacking(
             Stream<? extends Collection<NodeId>> sets, Predicate<NodeId> isPresent, Cluster cluster) {
         return sets.map(set -> set.stream().filter(isPresent.negate()).toList())

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Which nodes have recorded without a break since the last point, and which have held shards together (rule 6).
+ * Which nodes have recorded without a break since the last point, and which have held shards together (rule P6).
  *
  * @param sessions the present recording of each node that has one
  * @param broken the nodes whose present recording lacks what they had as a replica before it

@@ -44,7 +44,7 @@ public final class LogReplay {
     }
 
     /**
-     * Rule 9: a record may be older than the base. A tombstone from before the horizon may still be news to it,
+     * Rule P9: a record may be older than the base. A tombstone from before the horizon may still be news to it,
      * because that of an eviction keeps the value's timestamp.
      */
     private boolean wasSwept(Sibling logged, KvObject base, long horizonMs) {

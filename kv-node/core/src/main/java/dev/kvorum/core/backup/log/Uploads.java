@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * What one or more nodes have uploaded for a point.
  *
- * @param hasLedCopies whether copies of a leader bucket are among it. Those may be later than the point (rule 7)
+ * @param hasLedCopies whether copies of a leader bucket are among it. Those may be later than the point (rule P7)
  */
 public record Uploads(List<LogFile> files, List<Deletions> deletions, boolean hasLedCopies) {
 

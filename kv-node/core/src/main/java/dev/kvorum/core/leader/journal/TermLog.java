@@ -11,7 +11,7 @@ import java.util.function.LongPredicate;
 
 /**
  * What one term gives the change log: each decided round as a whole, and its word that an interval is complete (rules
- * 1 to 5 of {@code docs/internals/change-log.md}).
+ * P1 to P5 of {@code docs/internals/change-log.md}).
  */
 public final class TermLog {
 
@@ -49,7 +49,7 @@ public final class TermLog {
         return decidedInterval;
     }
 
-    /** Rule 3. */
+    /** Rule P3. */
     void adopt(Journal journal) {
         adoptedInterval = journal.interval();
         adoptedTime = journal.time();
@@ -57,7 +57,7 @@ public final class TermLog {
         recorder.follow(journal.interval());
     }
 
-    /** Rule 1. */
+    /** Rule P1. */
     void onProposing(Round round) {
         round.interval = recorder.open();
         sentInterval = round.interval;
@@ -68,14 +68,14 @@ public final class TermLog {
         return round.number == 1 ? adoptedInterval : round.interval;
     }
 
-    /** Rule 4: the next round has this change of a transaction that was decided in that interval. */
+    /** Rule P4: the next round has this change of a transaction that was decided in that interval. */
     public void onCommitted(long interval, StoredObject stored) {
         if (recorder.session() != 0 && !StagedChange.isCommit(stored)) {
             committed.add(new Committed(rounds.sent() + 1, interval, stored));
         }
     }
 
-    /** Rule 4: a transaction may belong to any interval up to this one, so the earlier ones give no point. */
+    /** Rule P4: a transaction may belong to any interval up to this one, so the earlier ones give no point. */
     public void onInDoubt(long interval) {
         firstInterval = Math.max(firstInterval, interval);
     }
@@ -117,12 +117,12 @@ public final class TermLog {
         recorder.record(intervalOf(round), entry.key(), entry.object());
     }
 
-    /** Rule 2: an object of a staged change. A later term may have deleted a chunk, but then no round follows. */
+    /** Rule P2: an object of a staged change. A later term may have deleted a chunk, but then no round follows. */
     void onStaged(long interval, StoredObject stored) {
         recorder.recordChange(interval, stored.key(), stored.object());
     }
 
-    /** Rule 2: a page with its adopted patches. If this leader is deposed, it may have loaded a later one. */
+    /** Rule P2: a page with its adopted patches. If this leader is deposed, it may have loaded a later one. */
     void onPatched(Key key, KvObject page) {
         awaitedRound = rounds.sent() + 1;
         if (!page.isAbsent() && page.highestHlc() <= adoptedTime) {
@@ -135,7 +135,7 @@ public final class TermLog {
         awaitedRound = rounds.sent() + 1;
     }
 
-    /** Rule 8: what this term has decided so far is not recorded, so the replicas must get it as copies. */
+    /** Rule P8: what this term has decided so far is not recorded, so the replicas must get it as copies. */
     void onOrder(Publishing publishing) {
         if (session != recorder.session()) {
             session = recorder.session();
@@ -168,7 +168,7 @@ public final class TermLog {
         }
     }
 
-    /** Rule 2. Once a round of a later interval is decided, no successor can add to this one. */
+    /** Rule P2. Once a round of a later interval is decided, no successor can add to this one. */
     private boolean isRecorded(long interval) {
         return decidedInterval > interval
                 && rounds.decided() >= awaitedRound

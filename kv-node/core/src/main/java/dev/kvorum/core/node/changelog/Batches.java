@@ -53,7 +53,7 @@ final class Batches {
         desk.emit(new LogEffect.Keep(lastId, batch.objects()));
     }
 
-    /** Rule 6: its own records up to the interval, and its copies from nodes that may lack theirs. */
+    /** Rule P6: its own records up to the interval, and its copies from nodes that may lack theirs. */
     Choice choose(long interval, Predicate<NodeId> lacksRecords) {
         List<Long> ids = kept.entrySet().stream()
                 .filter(each -> {

@@ -49,7 +49,7 @@ final class LogUpkeep {
         }
     }
 
-    /** Rule 10. A damaged file makes the next backup full, and that need not wait for the schedule. */
+    /** Rule P10. A damaged file makes the next backup full, and that need not wait for the schedule. */
     private boolean needsBase(Jobs jobs) {
         ChangeLog log = desk.log();
         Base newest = log.bases().newest();

@@ -77,7 +77,7 @@ final class Recording {
         }
     }
 
-    /** Rule 8. It pauses, or a full disk would have it interrupt every attempt. */
+    /** Rule P8. It pauses, or a full disk would have it interrupt every attempt. */
     private void drop(String why) {
         desk.emit(new LogEffect.Dropped(why));
         resumeAtMs = desk.nowMs() + LogConfig.doubled(desk.config.patienceMs(), drops++);
