@@ -2,6 +2,7 @@ package dev.kvorum.sim;
 
 import dev.kvorum.sim.authority.AuthorityRun;
 import dev.kvorum.sim.course.Course;
+import dev.kvorum.sim.course.PointTally;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.group.GroupRun;
@@ -58,6 +59,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "renewals",
             "eviction",
             "backup",
+            "points",
             "connection",
             "slow",
             "leader",
@@ -123,7 +125,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         boolean isOfLeaders = scenario == Scenario.LEADER || scenario == Scenario.COUNTS;
         return switch (isOfLeaders && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
-            case RECEIPTS, REMOVAL, CLOCK, GROUPS, RENEWALS, TRANSACTIONS, DATABASES, LISTINGS, COPIES ->
+            case RECEIPTS, REMOVAL, CLOCK, GROUPS, RENEWALS, TRANSACTIONS, DATABASES, LISTINGS, COPIES, POINTS ->
                 Healing.all(dice);
 
             case LEADER, WATCH, TRACKING, EXPIRY, MESSAGES -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);
@@ -165,7 +167,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         if (flaws.shell() != null || group != null) {
             return this::runSilently;
         }
-        Mutant mutant = Mutant.of(name).sharing(Verdict.class);
+        Mutant mutant = Mutant.of(name).sharing(Verdict.class).sharing(PointTally.class);
         return seed -> (Verdict) mutant.call(Bug.class.getName(), "runInMutant", name, seed);
     }
 
@@ -189,6 +191,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
                 course.answered(),
                 course.backups(),
                 course.commits(),
+                course.points(),
                 trail.lines());
     }
 
@@ -196,7 +199,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         return switch (scenario) {
             case CONSENSUS -> GroupRun.consensus(seed, group, trail);
             case ADVERSARY -> GroupRun.adversary(seed, group, trail);
-            case TRANSACTIONS, CONNECTIONS, COUNTS, CLEARS -> new SeedRun(seed, scenario, flaws, trail);
+            case TRANSACTIONS, CONNECTIONS, COUNTS, CLEARS, POINTS -> new SeedRun(seed, scenario, flaws, trail);
             case AUTHORITY -> new AuthorityRun(seed, trail);
             case SLOW -> new SlowRun(seed, trail);
             case BRIDGE -> new BridgeRun(seed, trail);

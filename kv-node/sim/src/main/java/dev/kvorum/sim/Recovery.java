@@ -10,6 +10,7 @@ import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.load.Clients;
@@ -54,9 +55,11 @@ final class Recovery {
         this.dice = dice;
     }
 
-    void run(WildClocks clocks) {
+    /** @param whileAllRun comes when the faults have ended, before any node is killed permanently */
+    void run(WildClocks clocks, Action whileAllRun) {
         chaos.stop();
         clocks.end();
+        whileAllRun.run();
         patience = new Patience(world.schedule(), LIMIT_US, world::describe);
         clients.forgive();
         killSome();

@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
+import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
@@ -13,18 +14,22 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.backup.Backups;
+import dev.kvorum.sim.backup.PointRun;
+import dev.kvorum.sim.backup.Truth;
 import dev.kvorum.sim.cache.CacheClients;
 import dev.kvorum.sim.cache.CacheSizes;
 import dev.kvorum.sim.check.Checkers;
 import dev.kvorum.sim.check.ClockChecker;
 import dev.kvorum.sim.check.CutChecker;
 import dev.kvorum.sim.check.DotChecker;
+import dev.kvorum.sim.check.QuorumPointChecker;
 import dev.kvorum.sim.check.ScanChecker;
 import dev.kvorum.sim.control.ClearClients;
 import dev.kvorum.sim.control.ControlLoops;
 import dev.kvorum.sim.control.CountClients;
 import dev.kvorum.sim.course.Course;
 import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.course.PointTally;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Luck;
 import dev.kvorum.sim.engine.Trail;
@@ -47,6 +52,7 @@ import dev.kvorum.sim.world.Witness;
 import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -82,15 +88,19 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final @Nullable ControlLoops control;
     private final @Nullable CountClients counts;
     private final @Nullable ClearClients clears;
+    private final boolean takesBackups;
     private final @Nullable Backups backups;
+    private final @Nullable PointRun points;
 
     SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail) {
         this(seed, scenario, flaws, trail, UnaryOperator.identity());
     }
 
     /** A run whose drawn settings a test adjusts. */
-    SeedRun(long seed, Scenario scenario, WorldSettings.Flaws flaws, Trail trail, UnaryOperator<RunSettings> adjust) {
+    SeedRun(long seed, Scenario asked, WorldSettings.Flaws flaws, Trail trail, UnaryOperator<RunSettings> adjust) {
         Luck luck = Luck.of(seed);
+        Scenario scenario = asked.beneathPoints(seed);
+        PointRun.Aim aim = aimAtPoints(asked, scenario, flaws, luck.log());
         Scenario drawn = scenario.ofSeed(seed, flaws);
         RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
         hasOutage = scenario.hasOutage(seed, usual.world());
@@ -100,18 +110,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         hasSlowNodes = seed % 9 == 7
                 && flaws.equals(WorldSettings.Flaws.NONE)
                 && settings.faults().contains(Fault.SLOW_DISK);
-        boolean takesBackups = scenario.takesBackups(seed, flaws);
-        Healing healing = healing(drawn, luck.settings());
-        if (seed % 3 == 1) {
-            healing = healing.withSlowStart();
-        }
-        healing = withBucketOfSeed(healing, seed, scenario, flaws);
-        healing = scenario == Scenario.CLEARS ? healing.withClearing() : healing;
-        healing = scenario.hasSlowReaders(seed, flaws) ? healing.withSpilledAnswers() : healing;
+        takesBackups = scenario.takesBackups(seed, flaws);
+        Healing healing = withFeaturesOfSeed(healing(drawn, luck.settings()), seed, scenario, flaws);
         // A quarter of the runs with moves keep the barriers of older builds.
         boolean isNewest =
                 takesBackups || (settings.faults().contains(Fault.NEW_RING) && seed / 4 % 4 != 3) || hasOutage;
-        world = new World(settings.world(), isNewest ? healing.atNewestLevel() : healing, luck, trail, this);
+        world = new World(settings.world(), isNewest || aim != null ? healing.atNewestLevel() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients = new Clients(
@@ -134,8 +138,24 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         control = control(drawn, luck.chaos());
         counts = countClients(drawn, luck.chaos());
         clears = clearClients(drawn, luck.load());
-        backups = takesBackups ? backupsOf(luck.chaos()) : null;
+        backups = takesBackups || aim != null ? backupsOf(takesBackups ? luck.chaos() : luck.log()) : null;
+        points = aim == null || backups == null ? null : pointsOn(backups, aim, luck.log());
         readers = scenario.hasSlowReaders(seed, flaws) ? new SlowReaders(world, luck.load()) : null;
+    }
+
+    /** Null if the run has no change log. */
+    private static PointRun.@Nullable Aim aimAtPoints(
+            Scenario asked, Scenario beneath, WorldSettings.Flaws flaws, Dice dice) {
+        if (asked == Scenario.POINTS || flaws.area() == WorldSettings.Area.POINTS) {
+            return beneath == Scenario.CALM ? PointRun.Aim.AT_RESTARTS : PointRun.Aim.AT_CLOSINGS;
+        }
+        return flaws.equals(WorldSettings.Flaws.NONE) && dice.chance(300) ? PointRun.Aim.BESIDE : null;
+    }
+
+    private static Healing withFeaturesOfSeed(Healing drawn, long seed, Scenario scenario, WorldSettings.Flaws flaws) {
+        Healing healing = withBucketOfSeed(seed % 3 == 1 ? drawn.withSlowStart() : drawn, seed, scenario, flaws);
+        healing = scenario == Scenario.CLEARS ? healing.withClearing() : healing;
+        return scenario.hasSlowReaders(seed, flaws) ? healing.withSpilledAnswers() : healing;
     }
 
     private static Healing withBucketOfSeed(Healing healing, long seed, Scenario scenario, WorldSettings.Flaws flaws) {
@@ -170,6 +190,17 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             taken.showRestoresTo(clears::onRestored);
         }
         return taken;
+    }
+
+    private PointRun pointsOn(Backups bases, PointRun.Aim aim, Dice luck) {
+        var quorum = new QuorumPointChecker(checker, clients.keys(), settings.world().factor());
+        var truth = new Truth(quorum, led.transactions(), this::excusedUntilUs, clocks::latestMs);
+        var run = new PointRun(world, bases, truth, aim, luck.split());
+        led.showRoundsTo(run::onDecided);
+        if (!takesBackups) {
+            bases.askSeldom();
+        }
+        return run;
     }
 
     private @Nullable ControlLoops control(Scenario scenario, Dice luck) {
@@ -218,6 +249,11 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
+    public PointTally points() {
+        return points == null ? PointTally.NONE : points.tally();
+    }
+
+    @Override
     public void simulate() {
         clocks.begin();
         if (hasSlowNodes) {
@@ -226,6 +262,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         world.nodes().forEach(Node::start);
         if (awaitsFounding) {
             awaitFounding();
+        }
+        if (points != null && awaitsFounding) {
+            points.awaitFirstPoint();
         }
         clients.begin();
         once.begin();
@@ -252,12 +291,18 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (backups != null) {
             backups.begin();
         }
+        if (points != null) {
+            points.begin();
+        }
         long unsafeUs = settings.unsafeMs() * 1_000L - (awaitsFounding ? START_US : 0);
         world.schedule().runUntil(world.schedule().nowUs() + unsafeUs);
         recover();
     }
 
     private void recover() {
+        if (points != null) {
+            points.stop();
+        }
         if (readers != null) {
             readers.finish();
         }
@@ -276,12 +321,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             chaos.stop();
             control.finish();
         }
-        if (backups != null) {
+        if (backups != null && takesBackups) {
             chaos.stop();
             backups.finish();
         }
         once.stop();
-        recovery.run(clocks);
+        recovery.run(clocks, points == null ? () -> {} : points::awaitResumption);
         if (caches != null) {
             new CacheSizes(world, chaos.newest(), this::excusedUntilUs).await();
         }
@@ -289,6 +334,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             clears.finish(chaos.newest());
         }
         led.finish(chaos.newest());
+        if (points != null) {
+            points.finish();
+        }
     }
 
     /** Under faults from the start, many clusters would not get far enough to repair or move anything. */
@@ -306,6 +354,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onStore(Node node, Key key, KvObject object, long homeSinceUs) {
         world.trail().mix(object.digest());
+        if (points != null) {
+            points.onStore(key, object);
+        }
         if (world.isCheckedApart(key) || once.takes(key, object)) {
             return;
         }
@@ -321,6 +372,25 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         if (control != null) {
             control.onStore(key, object);
         }
+    }
+
+    @Override
+    public void onLanesMade(Node node) {
+        if (points != null) {
+            points.onLanesMade(node);
+        }
+    }
+
+    @Override
+    public void onEnded(Node node) {
+        if (points != null) {
+            points.onEnded(node);
+        }
+    }
+
+    @Override
+    public void onLogged(Node node, LogNews news) {
+        Objects.requireNonNull(points, "no change log was ordered").onLogged(node, news);
     }
 
     @Override
@@ -478,7 +548,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
 
     @Override
     public long delayUs(ReplicationMessage message) {
-        return counts == null ? led.delayUs(message) : counts.delayUs(message);
+        long usualUs = counts == null ? led.delayUs(message) : counts.delayUs(message);
+        return usualUs + (points == null ? 0 : points.delayUs(message));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.sim.course.PointTally;
 import java.util.Locale;
 
 /** Adds up the results of many seeds for the last line of the output. */
@@ -10,6 +11,7 @@ final class Tally {
     private long operations;
     private long backups;
     private long commits;
+    private PointTally points = PointTally.NONE;
     private long virtualMs;
     private long hash;
 
@@ -19,6 +21,7 @@ final class Tally {
         operations += verdict.succeeded();
         backups += verdict.backups();
         commits += verdict.commits();
+        points = points.plus(verdict.points());
         virtualMs += verdict.virtualMs();
         hash = hash * 31 + verdict.hash();
     }
@@ -32,12 +35,13 @@ final class Tally {
         long ms = Math.max(1, tookMs);
         return String.format(
                 Locale.ROOT,
-                "seeds=%d failed=%d operations=%d%s%s seconds=%d.%d seeds_per_s=%d times_real=%d hash=%016x",
+                "seeds=%d failed=%d operations=%d%s%s%s seconds=%d.%d seeds_per_s=%d times_real=%d hash=%016x",
                 seeds,
                 failed,
                 operations,
                 backups == 0 ? "" : " backups=" + backups,
                 commits == 0 ? "" : " cross_slot_commits=" + commits,
+                points.runs() == 0 ? "" : " " + points,
                 ms / 1_000,
                 ms % 1_000 / 100,
                 seeds * 1_000 / ms,

@@ -1,5 +1,6 @@
 package dev.kvorum.sim;
 
+import dev.kvorum.sim.course.PointTally;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param succeeded number of client requests that were carried out
  * @param backups number of backups that were completed and checked
  * @param commits number of two-phase commits that were decided
+ * @param points what has become of the change log
  * @param trail the last lines of the run's log; empty unless the log was asked for
  */
 public record Verdict(
@@ -22,6 +24,7 @@ public record Verdict(
         int succeeded,
         int backups,
         int commits,
+        PointTally points,
         List<String> trail) {
 
     boolean isFailure() {

@@ -2,6 +2,7 @@ package dev.kvorum.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.sim.course.PointTally;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
@@ -25,6 +26,6 @@ class WorkersTest {
     private Verdict run(long seed) {
         ended.acquireUninterruptibly(seed == 0 ? 10 : 0);
         ended.release();
-        return new Verdict(seed, null, 0, 0, 0, 0, 0, List.of());
+        return new Verdict(seed, null, 0, 0, 0, 0, 0, PointTally.NONE, List.of());
     }
 }

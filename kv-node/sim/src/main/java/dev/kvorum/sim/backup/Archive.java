@@ -81,7 +81,7 @@ final class Archive {
         List<Upload.Change> list = new ArrayList<>();
         var increment = new Increment(
                 hashes(backup.parentRef().map(this::chain).orElse(List.of()), slots),
-                cut.wallMs(),
+                cut,
                 (slot, hash, by) -> list.add(new Upload.Change(slot, hash, by)));
         Map<Key, KvObject> pieces = new TreeMap<>(Key.STORE_ORDER);
         snapshot.forEach((key, stored) -> {
@@ -90,7 +90,7 @@ final class Archive {
                 pieces.put(key, object);
             }
         });
-        var range = new StoredRange(slots, attempt, increment.finish(), "", List.of());
+        var range = new StoredRange(slots, attempt, increment.finish(), "", List.of()).withHorizon(cut.horizonMs());
         files.computeIfAbsent(backup.ref(), _ -> new TreeMap<>())
                 .put(attempt, new Upload(range, list, pieces, cut, snapshot));
         return range;

@@ -65,6 +65,10 @@ final class BackupChecker {
         return Objects.requireNonNull(beginnings.get(ref.id()), "a backup that the authority has not opened");
     }
 
+    boolean isCondemned(String id) {
+        return condemned.contains(id);
+    }
+
     void onAgreed(AuthorityState state, long nowUs) {
         condemned.addAll(state.jobs().condemned());
         int replicas = state.charter().factor() - state.weakestWrite() + 1;
@@ -125,13 +129,14 @@ final class BackupChecker {
         }
     }
 
-    /** The objects of the backup's cuts that were not dead yet, or name pages. */
+    /** The objects of the backup's cuts that were not dead yet, or name pages. A base keeps all. */
     private Map<Key, KvObject> needed(BackupRef ref) {
         Map<Key, KvObject> needed = new TreeMap<>(Key.STORE_ORDER);
         for (Upload upload : archive.uploads(ref)) {
             upload.snapshot().forEach((key, stored) -> {
                 KvObject object = upload.cut().marks().shown(key, stored);
-                if (object.deadSinceMs() > upload.cut().wallMs()
+                if (upload.cut().horizonMs() != 0
+                        || object.deadSinceMs() > upload.cut().wallMs()
                         || !Orphans.linksOf(object).isEmpty()) {
                     needed.put(key, object);
                 }

@@ -30,6 +30,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The part of a run that takes backups: a person who asks for one job after another, and the faults of the store. */
 public final class Backups {
@@ -51,6 +54,15 @@ public final class Backups {
     private Code outage = Code.STORE_UNAVAILABLE;
     private long healedUs = Long.MAX_VALUE;
     private boolean isOver;
+    private boolean hasBegun;
+
+    /** Whether the shells run to the end, because a change log may need another base. */
+    private boolean servesLog;
+
+    /** How often the person asks for a job when none runs. */
+    private int jobsPerMille = 500;
+
+    private boolean mustBackUp;
     private int asked;
 
     /** Draws limits of seconds where the server has minutes or days, so that a run reaches them. */
@@ -83,14 +95,32 @@ public final class Backups {
         checker.restores = reader;
     }
 
+    /** Lets the person leave most backups to a change log. */
+    public void askSeldom() {
+        jobsPerMille = dice.of(0, 20, 100);
+    }
+
+    void outlastFaults() {
+        servesLog = true;
+    }
+
     public void begin() {
-        world.authority().listen(agreed -> checker.onAgreed(agreed.after(), nowUs()));
-        tend();
+        if (!hasBegun) {
+            hasBegun = true;
+            world.authority().listen(agreed -> checker.onAgreed(agreed.after(), nowUs()));
+            tend();
+        }
+    }
+
+    /** Ends the faults of the store, and the person's requests. */
+    void heal() {
+        healedUs = Math.min(healedUs, nowUs());
     }
 
     /** Requires that a backup begins and completes after the faults, and that what has expired is deleted. */
     public void finish() {
-        healedUs = nowUs();
+        heal();
+        mustBackUp = true;
         Patience patience = new Patience(world.schedule(), LIMIT_US, world::describe);
         patience.until("a backup completes (B6)", STEP_US, this::hasBackedUp);
         patience.until(
@@ -101,7 +131,7 @@ public final class Backups {
                 "all snapshots are released (B6)",
                 STEP_US,
                 () -> shells.values().stream().noneMatch(JobShell::holdsCuts));
-        isOver = true;
+        isOver = !servesLog;
     }
 
     private boolean hasBackedUp() {
@@ -134,7 +164,8 @@ public final class Backups {
         world.nodes().forEach(this::startShell);
         long wallMs = WallClock.trueMs(world.schedule().nowMs());
         List<Job> unended = jobs().unended();
-        if (!hasBackedUp() && dice.chance(unended.isEmpty() ? 500 : isHealed() ? 0 : 20)) {
+        boolean asks = !isHealed() || (mustBackUp && !hasBackedUp());
+        if (asks && dice.chance(unended.isEmpty() ? jobsPerMille : isHealed() ? 0 : jobsPerMille / 25)) {
             asked++;
             send(new JobChange.Ask(BackupRef.idAt(wallMs, asked), anyOrder("job-" + asked), wallMs));
         } else if (!isHealed() && !unended.isEmpty() && dice.chance(15)) {
@@ -187,14 +218,46 @@ public final class Backups {
                 20L, isHealed() ? 500 : dice.of(500, 500, 5_000, 20_000, dice.of(100_000, 100_000, 1_500_000)));
     }
 
+    /**
+     * Sends the store a request, which takes effect even if the process has ended meanwhile. It may fail before or
+     * after that.
+     *
+     * @param process runs an action in the process that has asked
+     * @param work runs at the store, and returns what the process does next
+     */
+    void request(
+            Consumer<Action> process,
+            BooleanSupplier isCancelled,
+            Supplier<Action> work,
+            Consumer<BackupFailure> onFailure) {
+        travel(() -> {
+            Action next = attempt(isCancelled, work, onFailure);
+            travel(() -> process.accept(next));
+        });
+    }
+
+    private Action attempt(BooleanSupplier isCancelled, Supplier<Action> work, Consumer<BackupFailure> onFailure) {
+        try {
+            if (isCancelled.getAsBoolean()) {
+                throw new BackupFailure(Code.CANCELLED, "the task was abandoned");
+            }
+            failAtTimes();
+            Action next = work.get();
+            failAtTimes();
+            return next;
+        } catch (BackupFailure failure) {
+            return () -> onFailure.accept(failure);
+        }
+    }
+
     /** Runs the action after the way to the store or back. */
-    void travel(Action arrival) {
+    private void travel(Action arrival) {
         boolean isSlow = !isHealed() && dice.chance(slowPerMille);
         world.schedule().after(dice.between(200L, isSlow ? 5_000_000 : 10_000), arrival);
     }
 
     /** Throws during an outage of the store. Most outages hit a single request. */
-    void failAtTimes() {
+    private void failAtTimes() {
         if (nowUs() > outageUntilUs && dice.chance(failurePerMille)) {
             outageUntilUs = nowUs() + (dice.chance(100) ? dice.between(0L, 3_000_000L) : 0);
             outage = dice.pick(List.of(Code.STORE_UNAVAILABLE, Code.STORE_SLOW, Code.STORE_FULL, Code.STORE_DENIED));

@@ -109,12 +109,24 @@ final class JobShell implements Leading.Listener {
     }
 
     private JobInput.Observed observed(AuthorityState state) {
+        return new JobInput.Observed(
+                state,
+                node.authority().leads(),
+                aliveFor(node, state),
+                shard -> home(state, shard),
+                clusterMsOf(node),
+                backups.policy);
+    }
+
+    static TreeSet<NodeId> aliveFor(Node node, AuthorityState state) {
         var members = Objects.requireNonNull(node.membership()).view();
         TreeSet<NodeId> alive = new TreeSet<>(state.nodes().keySet());
         alive.removeIf(id -> id.equals(node.id()) ? !node.answers() : !members.isAlive(id));
-        long clusterMs = node.machines().getFirst().clocks().clusterMs(node.nowMs());
-        return new JobInput.Observed(
-                state, node.authority().leads(), alive, shard -> home(state, shard), clusterMs, backups.policy);
+        return alive;
+    }
+
+    static long clusterMsOf(Node node) {
+        return node.machines().getFirst().clocks().clusterMs(node.nowMs());
     }
 
     private NodeId home(AuthorityState state, int shard) {
@@ -233,30 +245,11 @@ final class JobShell implements Leading.Listener {
         });
     }
 
-    /**
-     * Sends the store a request, which takes effect even if the process has ended meanwhile. It may fail before or
-     * after that.
-     *
-     * @param work runs at the store, and returns what the process does next
-     */
     private void request(long task, Supplier<Action> work) {
-        backups.travel(() -> {
-            Action next = attempt(task, work);
-            backups.travel(() -> node.run(life, next));
-        });
-    }
-
-    private Action attempt(long task, Supplier<Action> work) {
-        try {
-            if (abandoned.contains(task) && dice.chance(500)) {
-                throw new BackupFailure(BackupFailure.Code.CANCELLED, "the task was abandoned");
-            }
-            backups.failAtTimes();
-            Action next = work.get();
-            backups.failAtTimes();
-            return next;
-        } catch (BackupFailure failure) {
-            return () -> step(new JobInput.Failed(task, failure));
-        }
+        backups.request(
+                next -> node.run(life, next),
+                () -> abandoned.contains(task) && dice.chance(500),
+                work,
+                failure -> step(new JobInput.Failed(task, failure)));
     }
 }

@@ -208,6 +208,7 @@ public final class DotChecker {
                 attempt.startedUs());
         note(attempt.key(), promise);
         ledger(attempt.key()).owe(written.sibling.dot(), promise);
+        ledger(attempt.key()).acknowledged.put(written.sibling.dot(), promise);
         if (attempt.request().operation() instanceof Operation.Add
                 && 2 * attempt.request().levels().write() > factor) {
             requireNewCount(attempt, written, promise);
@@ -421,7 +422,7 @@ public final class DotChecker {
      * too many nodes lost unsynced data since. If one node did, another replica still has the write. If several did,
      * they may recover from each other and all miss the write.
      */
-    private boolean isVoid(Key key, Promise promise) {
+    boolean isVoid(Key key, Promise promise) {
         // A value that a client saw before W replicas held it may have been only on a disk that was lost since.
         boolean isGone = (promise.holders() < terms.write(key) || belowW.contains(promise))
                 && promise.sinceUs() < terms.volumeLostUs();
@@ -436,7 +437,7 @@ public final class DotChecker {
         return lost > 0 && (left < 1 || left < terms.write(key) - 1);
     }
 
-    private KeyLedger ledger(Key key) {
+    KeyLedger ledger(Key key) {
         return ledgers.computeIfAbsent(key, unknown -> new KeyLedger());
     }
 }

@@ -33,6 +33,10 @@ public interface Course {
         return 0;
     }
 
+    default PointTally points() {
+        return PointTally.NONE;
+    }
+
     /** How many two-phase commits were decided. */
     default int commits() {
         return 0;

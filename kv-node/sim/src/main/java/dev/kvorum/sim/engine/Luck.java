@@ -13,8 +13,9 @@ import java.util.SplittableRandom;
  * @param chaos for which fault hits which node, and when
  * @param load for the requests of clients
  * @param clocks for clocks that are wrong by days and years
+ * @param log for the change log, and whether the run has one
  */
-public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice chaos, Dice load, Dice clocks) {
+public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice chaos, Dice load, Dice clocks, Dice log) {
 
     /** Seeds from here on are variants. Their last nine digits are the original seed. */
     private static final long FIRST_VARIANT = 100_000_000_000_000_000L;
@@ -31,7 +32,8 @@ public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice cha
                 own.disks,
                 original.chaos,
                 original.load,
-                original.clocks);
+                original.clocks,
+                original.log);
     }
 
     /**
@@ -48,6 +50,6 @@ public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice cha
     private static Luck splitFrom(long seed) {
         Dice root = new Dice(new SplittableRandom(seed));
         return new Luck(
-                root.split(), root.split(), root.split(), root.split(), root.split(), root.split(), root.split());
+                root.split(), root.split(), root.split(), root.split(), root.split(), root.split(), root.split(), root.split());
     }
 }

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +78,9 @@ final class JournalChecker {
 
     private final Map<Place, Long> confirmedUs = new HashMap<>();
     private final Set<StoredObject> decided = new HashSet<>();
+
+    @Nullable
+    BiConsumer<SlotRange, Journal> reader;
 
     JournalChecker(World world, Ledgers ledgers, Histories histories, CommitChecker commits) {
         this.commits = commits;
@@ -131,6 +135,9 @@ final class JournalChecker {
     private void decide(Reign reign, Group group) {
         Journal whole = Objects.requireNonNull(reign.undecided.pollFirstEntry()).getValue();
         commits.onDecided(group.slots(), whole);
+        if (reader != null) {
+            reader.accept(group.slots(), whole.with(proposals.allOf(whole).toList()));
+        }
         Journal journal = whole.objects().stream().anyMatch(stored -> JournalRecords.isRecord(stored.key()))
                         || world.isCrossSlot()
                 ? withoutRecords(whole)

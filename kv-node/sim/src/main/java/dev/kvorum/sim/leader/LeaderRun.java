@@ -1,11 +1,13 @@
 package dev.kvorum.sim.leader;
 
 import dev.kvorum.core.command.Audience;
+import dev.kvorum.core.lane.Journal;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.leader.journal.KeptJournal;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.connection.ConnectionRun;
 import dev.kvorum.sim.engine.Dice;
@@ -23,6 +25,7 @@ import dev.kvorum.sim.world.World;
 import dev.kvorum.sim.world.WorldSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -156,6 +159,11 @@ public final class LeaderRun {
 
     public TransactionRun transactions() {
         return transactions;
+    }
+
+    /** The reader gets each journal that the disks decide, with its records, whole pages and staged objects. */
+    public void showRoundsTo(BiConsumer<SlotRange, Journal> reader) {
+        journals.reader = reader;
     }
 
     public Histories histories() {

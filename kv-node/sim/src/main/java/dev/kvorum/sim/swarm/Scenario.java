@@ -53,6 +53,9 @@ import java.util.Locale;
  * <p>{@link #COUNTS} has the faults of {@link #CACHE}, and clients that count and list the keys of Redis buckets.
  * In {@link #CLEARS} they also clear its databases, and half of the seeds take backups.
  *
+ * <p>{@link #POINTS} runs other scenarios in turn, each with a change log, and aims further faults at its points. Three
+ * tenths of the seeds of all other scenarios with data have a log too, unless a bug is planted.
+ *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
  */
@@ -89,13 +92,14 @@ public enum Scenario {
     BRIDGE,
     COUNTS,
     CLEARS,
+    POINTS,
     CONSENSUS,
     ADVERSARY,
     AUTHORITY;
 
     EnumSet<Fault> faults() {
         return switch (this) {
-            case CALM, FAILOVER, SLOW, BRIDGE, CONSENSUS, ADVERSARY, AUTHORITY -> EnumSet.noneOf(Fault.class);
+            case CALM, FAILOVER, SLOW, BRIDGE, POINTS, CONSENSUS, ADVERSARY, AUTHORITY -> EnumSet.noneOf(Fault.class);
             case CRASH -> EnumSet.of(Fault.KILL, Fault.POWER, Fault.TORN);
             case RESTART ->
                 EnumSet.of(Fault.KILL, Fault.DRAIN, Fault.KILL_ALL, Fault.POWER_ALL, Fault.TORN, Fault.SLOW_DISK);
@@ -151,6 +155,13 @@ public enum Scenario {
         List<Scenario> all = new ArrayList<>(List.of(values()));
         all.removeAll(EnumSet.range(ROWS, AUTHORITY));
         return all;
+    }
+
+    /** The scenario to which this seed of {@link #POINTS} adds its faults. Any other is its own. */
+    public Scenario beneathPoints(long seed) {
+        List<Scenario> turns = List.of(
+                TRANSACTIONS, QUEUE, LEADER, REPAIR, TRANSACTIONS, RING, CALM, CLEARS, QUEUE, CRASH, TRANSACTIONS, CACHE, CLOCK);
+        return this == POINTS ? turns.get(Math.floorMod(seed, turns.size())) : this;
     }
 
     /** The scenario that this seed runs. A planted bug is elsewhere, so its seeds are not spent on control loops. */

@@ -8,6 +8,7 @@ import dev.kvorum.sim.load.LeaderRequests;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,7 @@ final class ListHistory {
                 });
     }
 
-    void requireWhole(long beganUs, Map<Key, KvObject> backup) {
+    void requireWhole(String what, long beganUs, Map<Key, KvObject> backup) {
         Map<Integer, Set<String>> holders = new HashMap<>();
         keys.forEach((name, key) -> ListRequest.list(backup.getOrDefault(key, KvObject.ABSENT))
                 .forEach(number ->
@@ -70,7 +71,24 @@ final class ListHistory {
         for (ListRequest one : asked) {
             Set<String> found = holders.getOrDefault(one.number, Collections.emptySet());
             boolean isOwed = !found.isEmpty() || (one.hasCommitted() && one.endedUs < beganUs);
-            Violation.unless(!isOwed || found.containsAll(one.appends), "B7: a backup has %s only in %s", one, found);
+            Violation.unless(!isOwed || found.containsAll(one.appends), "%s has %s only in %s", what, one, found);
+        }
+    }
+
+    void requireReads(Map<Key, KvObject> point) {
+        Map<String, List<Integer>> lists = new HashMap<>();
+        Set<Integer> present = new HashSet<>();
+        keys.forEach((name, key) -> lists.put(name, ListRequest.list(point.getOrDefault(key, KvObject.ABSENT))));
+        lists.values().forEach(present::addAll);
+        for (ListRequest one : asked) {
+            if (one.hasCommitted() && present.contains(one.number)) {
+                one.reads.forEach((name, read) -> Violation.unless(
+                        lists.getOrDefault(name, List.of()).containsAll(read),
+                        "R3: a point has %s, but not the %s that it has read in %s",
+                        one,
+                        read,
+                        name));
+            }
         }
     }
 }

@@ -33,13 +33,13 @@ final class ListRequest {
     final List<Words> commands = new ArrayList<>();
     final List<Watched> watched = new ArrayList<>();
     final Set<String> appends = new TreeSet<>();
+    final Map<String, List<Integer>> reads = new TreeMap<>();
 
     /** The attempts that were not refused. */
     int openAttempts;
 
     long endedUs = Long.MAX_VALUE;
     private final long begunUs;
-    private final Map<String, List<Integer>> reads = new TreeMap<>();
     private final Set<String> listed = new TreeSet<>();
     private @Nullable String listedPrefix;
     private @Nullable List<Answer> answers;

@@ -114,7 +114,15 @@ public final class TransactionRun {
 
     /** Requires that a backup has each transaction whole or not at all, and all that were acknowledged before it. */
     public void requireWhole(long beganUs, Map<Key, KvObject> backup) {
-        history().ifPresent(history -> history.requireWhole(beganUs, backup));
+        history().ifPresent(history -> history.requireWhole("B7: a backup", beganUs, backup));
+    }
+
+    /** Requires the same of a point of the change log, and that each transaction in it has all that it has read. */
+    public void requireWholeWithReads(long beganUs, Map<Key, KvObject> point) {
+        history().ifPresent(history -> {
+            history.requireWhole("R2: a point", beganUs, point);
+            history.requireReads(point);
+        });
     }
 
     public boolean isBusy() {

@@ -183,6 +183,17 @@ public final class Loop implements LaneLoop.Shell {
         });
     }
 
+    /** Passes an input from another thread to all lanes of the node. Those for one loop keep their order. */
+    public static void tellAll(Node node, ReplicationInput input) {
+        node.loops().forEach(loop -> node.later(loop.handInOrderUs(), () -> loop.step(input)));
+    }
+
+    private long handInOrderUs() {
+        long nowUs = world.schedule().nowUs();
+        lastHandedUs = Math.max(lastHandedUs, nowUs + node.handUs());
+        return lastHandedUs - nowUs;
+    }
+
     private void answerAsker(long requestId, WatchMessage.Answer answer) {
         var sink = Objects.requireNonNull(askers.remove(requestId), "a question is answered twice");
         node.later(node.handUs(), () -> sink.accept(answer));
@@ -234,9 +245,7 @@ public final class Loop implements LaneLoop.Shell {
      * because this loop may be busy.
      */
     private void receive(LoopInput input) {
-        long nowUs = world.schedule().nowUs();
-        lastHandedUs = Math.max(lastHandedUs, nowUs + node.handUs());
-        node.later(lastHandedUs - nowUs, () -> {
+        node.later(handInOrderUs(), () -> {
             switch (input) {
                 case LoopInput.ForLane handed -> step(handed.aged(node.nowMs()));
                 case LoopInput.Answer _, LoopInput.Prolonged _, LoopInput.DroppedWrite _ -> {
@@ -321,7 +330,7 @@ public final class Loop implements LaneLoop.Shell {
                 node.streams().perform(pull);
             }
             case StreamEffect stream -> node.streams().perform(stream);
-            case ReplicationEffect.Logged _ -> throw new IllegalStateException("no change log was ordered");
+            case ReplicationEffect.Logged(var news) -> world.witness().onLogged(node, news);
             case ReplicationEffect.OfCut cut -> pins.perform(cut);
             case ReplicationEffect.RingBehind behind -> world.tell(node, behind::toString);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.take(new NodeInput.LaneSettled(lane, epoch));

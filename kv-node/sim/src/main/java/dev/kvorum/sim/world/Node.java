@@ -344,6 +344,7 @@ public final class Node implements Victim {
             loops.add(new Loop(this, number, lanes, lane -> machine(lane, pulse), background));
         }
         gossiper = new Gossiper(this, world, dice.splitSource());
+        world.witness().onLanesMade(this);
         loops.forEach(Loop::begin);
         tell(decided().told(world));
         gossiper.begin();
@@ -497,6 +498,7 @@ public final class Node implements Victim {
 
     private void end() {
         world.onEnded(machines());
+        world.witness().onEnded(this);
         life.end();
         serving = false;
         standingMachine = new NodeMachine(lanes.count());

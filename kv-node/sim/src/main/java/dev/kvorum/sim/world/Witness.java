@@ -4,6 +4,7 @@ import dev.kvorum.core.command.Audience;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
@@ -36,6 +37,15 @@ public interface Witness {
 
     /** Called around each step of a lane that is not sure of the cluster's time, with the time that it goes by. */
     default void onUnsure(long clusterMs, long runsForMs) {}
+
+    /** Called when a process has made its lanes, before their first input. */
+    default void onLanesMade(Node node) {}
+
+    /** Called when a process ends. */
+    default void onEnded(Node node) {}
+
+    /** Called when a lane tells its node about the change log. */
+    default void onLogged(Node node, LogNews news) {}
 
     /** Called when a lane answers a request. */
     default void onReply(Node node, ClientReply reply) {}

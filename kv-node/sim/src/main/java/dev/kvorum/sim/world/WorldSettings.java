@@ -85,6 +85,7 @@ public record WorldSettings(
         LISTINGS,
         COPIES,
         BUSY,
+        POINTS,
         OTHER
     }
 

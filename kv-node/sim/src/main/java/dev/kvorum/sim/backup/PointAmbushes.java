@@ -1,0 +1,134 @@
+package dev.kvorum.sim.backup;
+
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.backup.log.ChangeLog;
+import dev.kvorum.core.backup.log.LogChange;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.TransactionAnswer;
+import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.sim.authority.Agreed;
+import dev.kvorum.sim.course.Blows;
+import dev.kvorum.sim.engine.Cuts;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.transactions.TransactionRun;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Aims faults and transactions at the steps of a point, which are too short for chance to hit often. */
+final class PointAmbushes {
+
+    private final World world;
+    private final TransactionRun transactions;
+    private final PointRun.Aim aim;
+    private final Dice dice;
+    private final Blows blows;
+    private final Cuts cuts;
+    private final int strikesPerMille;
+    private final int lagsPerMille;
+    private final int delaysPerMille;
+
+    private boolean isOn;
+
+    /** The node that was restarted last, and the session with which it had recorded. */
+    private @Nullable NodeId restarted;
+
+    private long endedSession;
+
+    PointAmbushes(World world, TransactionRun transactions, PointRun.Aim aim, Dice dice) {
+        this.world = world;
+        this.transactions = transactions;
+        this.aim = aim;
+        this.dice = dice;
+        this.blows = new Blows(world.schedule(), dice);
+        this.cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
+        this.strikesPerMille = dice.of(10, 30, 80);
+        this.lagsPerMille = dice.of(0, 50, 200);
+        this.delaysPerMille = dice.of(0, 50, 300);
+    }
+
+    void begin() {
+        isOn = aim != PointRun.Aim.BESIDE;
+    }
+
+    void end() {
+        isOn = false;
+        blows.end();
+        cuts.healAll();
+    }
+
+    void onAgreed(Agreed agreed) {
+        if (!isOn || !(agreed.entry().command() instanceof Command.ChangeTheLog(LogChange change))) {
+            return;
+        }
+        if (aim == PointRun.Aim.AT_RESTARTS) {
+            blows.after(dice.of(0, 5, 50), this::restartIfSettled);
+            return;
+        }
+        if (change instanceof LogChange.Begin && transactions.isBusy()) {
+            blows.after(dice.between(0, 100), transactions::provoke);
+        }
+        if (dice.chance(strikesPerMille)) {
+            Node victim = change instanceof LogChange.Closed closed && dice.chance(500)
+                    ? world.nodes().get(world.indexOf(closed.node()))
+                    : dice.pick(world.nodes());
+            blows.after(dice.between(0, dice.of(0, 10, 150)), () -> strike(victim));
+        }
+    }
+
+    private void strike(Node victim) {
+        world.tellClient(() -> "---- ambush at a point on " + victim);
+        switch (dice.below(6)) {
+            case 0, 1, 2 -> restart(victim);
+            case 3 -> cuts.isolate(victim.index());
+            case 4 -> {
+                cuts.isolate(victim.index());
+                world.nodes().forEach(other -> other.breakLinks(victim.index()));
+            }
+            default -> {
+                victim.pause();
+                blows.after(dice.between(0, 2_500), victim::resume);
+            }
+        }
+    }
+
+    private void restart(Node victim) {
+        victim.kill();
+        blows.after(dice.between(0, dice.of(0, 0, 300, 3_000)), victim::start);
+    }
+
+    /** As in a rolling restart, the last node must be back, so that the authority knows of its new process. */
+    private void restartIfSettled() {
+        ChangeLog log = world.authority().latest().changeLog();
+        List<NodeId> all = world.nodes().stream().map(Node::id).toList();
+        boolean isBack = restarted == null || !log.coverage().has(restarted, endedSession);
+        if (world.settings().factor() > 1 && isBack && log.isSettled(all) && dice.chance(200)) {
+            Node victim = dice.pick(world.nodes());
+            restarted = victim.id();
+            endedSession = log.coverage().sessions().getOrDefault(restarted, 0L);
+            restart(victim);
+        }
+    }
+
+    /** By so much longer a node does not look at the authority's state, so that others are an interval ahead. */
+    long lagUs() {
+        return isOn && dice.chance(lagsPerMille) ? dice.between(0L, 500_000L) : 0;
+    }
+
+    /** Holds votes and commits up, so that they arrive in the next interval. */
+    long delayUs(ReplicationMessage message) {
+        int perMille = switch (message) {
+            case ReplicationMessage.Forward forward
+            when forward.request().operation() instanceof Operation.Participate(TransactionMessage.Commit _) ->
+                delaysPerMille;
+            case ReplicationMessage.Forwarded(long _, ClientReply.Participated reply, var _)
+            when reply.answer() instanceof TransactionAnswer.Done -> delaysPerMille / 4;
+            default -> 0;
+        };
+        return isOn && dice.chance(perMille) ? dice.between(10_000L, 300_000L) : 0;
+    }
+}

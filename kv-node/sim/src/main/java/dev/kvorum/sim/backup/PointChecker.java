@@ -1,0 +1,353 @@
+package dev.kvorum.sim.backup;
+
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.authority.state.NodeEntry;
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Bases;
+import dev.kvorum.core.backup.log.ChangeLog;
+import dev.kvorum.core.backup.log.Closing;
+import dev.kvorum.core.backup.log.Coverage;
+import dev.kvorum.core.backup.log.LogChange;
+import dev.kvorum.core.backup.log.Point;
+import dev.kvorum.core.backup.log.PointName;
+import dev.kvorum.core.backup.log.Timeline;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.Dot;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.authority.Agreed;
+import dev.kvorum.sim.check.CutChecker;
+import dev.kvorum.sim.check.QuorumPointChecker;
+import dev.kvorum.sim.course.PointTally;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.WallClock;
+import dev.kvorum.sim.world.World;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the attempts in the authority's log, checks the store after each change, and restores points. {@code
+ * docs/internals/change-log.md} lists the invariants.
+ */
+final class PointChecker {
+
+    /**
+     * An attempt that has ended with a manifest, or has found that the last one still holds.
+     *
+     * @param timedUs when the authority's leader read the clock for the point's time
+     */
+    private record Attempt(long beganUs, long timedUs, List<BucketSettings> buckets, boolean isAmidFaults) {}
+
+    private record Written(Key key, Dot dot) {}
+
+    final DecidedRounds rounds;
+
+    private final World world;
+    private final LogStore store;
+    private final BackupChecker backups;
+    private final Truth truth;
+    private final int restoresPerMille;
+    private final Dice dice;
+
+    private final Map<LogChange.Proceed, Long> timesReadUs = new HashMap<>();
+    private final TreeMap<Long, Point> committed = new TreeMap<>();
+    private final Map<Long, Attempt> attempts = new HashMap<>();
+    private final Set<Long> written = new HashSet<>();
+    private final Set<Written> stored = new HashSet<>();
+
+    /** For each node, when it last lost its records, and the beginning of the last attempt that it has completed. */
+    private final Map<NodeId, Long> lostUs = new HashMap<>();
+
+    private final Map<NodeId, Long> savedUs = new HashMap<>();
+
+    private long beganUs;
+    private long timedUs;
+
+    /** When any node last lost its records, or was left out of a point. */
+    private long failedUs = -1;
+
+    /** When a loss was last accepted, or the authority recovered by force. */
+    private long rewrittenUs = -1;
+
+    private long awaitedSinceUs = Long.MAX_VALUE;
+    private long prunedUpTo;
+    private boolean hasFaults;
+    private long restored;
+    private long amidFaults;
+    private long unchecked;
+    private long skipped;
+
+    PointChecker(World world, LogStore store, BackupChecker backups, Truth truth, int restoresPerMille, Dice dice) {
+        this.world = world;
+        this.store = store;
+        this.backups = backups;
+        this.truth = truth;
+        this.restoresPerMille = restoresPerMille;
+        this.dice = dice;
+        this.rounds = new DecidedRounds(world);
+    }
+
+    PointTally tally() {
+        long gaps = world.authority().latest().changeLog().trouble().gaps();
+        return new PointTally(1, restored, amidFaults, unchecked, skipped, gaps);
+    }
+
+    private long nowUs() {
+        return world.schedule().nowUs();
+    }
+
+    void onFaultsBegun() {
+        hasFaults = true;
+    }
+
+    void onFaultsEnded() {
+        hasFaults = false;
+    }
+
+    /** The first point that is begun from now on will be restored. */
+    void awaitPoint() {
+        awaitedSinceUs = nowUs();
+    }
+
+    boolean hasAwaitedPoint() {
+        return awaitedSinceUs == Long.MAX_VALUE;
+    }
+
+    void onRecordsLost(Node node) {
+        failedUs = nowUs();
+        lostUs.put(node.id(), nowUs());
+    }
+
+    void onStore(Key key, KvObject object) {
+        if (isLed(key)) {
+            rounds.onStore(key, object);
+        } else {
+            object.siblings().forEach(sibling -> stored.add(new Written(key, sibling.dot())));
+        }
+    }
+
+    private boolean isLed(Key key) {
+        return world.authority().latest().buckets().get(key.baseBucket()).isLed();
+    }
+
+    void onTimed(LogChange.Proceed proceed, long readUs) {
+        timesReadUs.put(proceed, readUs);
+    }
+
+    // ---- the authority
+
+    void onAgreed(Agreed agreed) {
+        ChangeLog before = agreed.before().changeLog();
+        ChangeLog after = agreed.after().changeLog();
+        boolean isRewritten = agreed.answer() instanceof CommandResult.LossAccepted
+                || (agreed.before().isFounded()
+                        && agreed.before().charter().generation()
+                                != agreed.after().charter().generation());
+        rewrittenUs = isRewritten ? nowUs() : rewrittenUs;
+        LogChange change = agreed.entry().command() instanceof Command.ChangeTheLog(LogChange it) ? it : null;
+        if (before.bases().isSound() && !after.bases().isSound() && !isRewritten) {
+            requireCause(change, agreed.before());
+        }
+
+        Closing was = before.closing();
+        Closing is = after.closing();
+        if (was == null && is != null) {
+            beganUs = nowUs();
+        } else if (was != null && is != null && is.isUploading() && !was.isUploading()) {
+            timedUs = Objects.requireNonNull(timesReadUs.get((LogChange.Proceed) change));
+        } else if (was != null && is == null && after.completed() == was.interval()) {
+            onCompleted(was, before, agreed.after());
+        } else if (was != null && is == null && was.base() != null) {
+            skipped++;
+        }
+    }
+
+    /** Apart from a change of the settings, only a majority of a replica set can break the log. */
+    private void requireCause(@Nullable LogChange change, AuthorityState state) {
+        Predicate<NodeId> hasFailed = node -> {
+            NodeEntry entry = state.node(node);
+            return entry == null
+                    || !entry.isCurrent()
+                    || lostUs.getOrDefault(node, 0L) >= savedUs.getOrDefault(node, 0L);
+        };
+        boolean hasCause = Stream.<Collection<NodeId>>concat(
+                        state.rows().stream().map(Row::replicas),
+                        state.changeLog().coverage().former().stream().map(Coverage.FormerSet::replicas))
+                .anyMatch(set -> set.stream().filter(hasFailed).count()
+                        > world.settings().factor() / 2);
+        Violation.unless(
+                hasCause || change instanceof LogChange.Configure,
+                "R9: the log breaks, though no majority of a replica set has failed since the last point");
+    }
+
+    private void onCompleted(Closing closing, ChangeLog before, AuthorityState state) {
+        closing.closed().forEach(node -> savedUs.put(node, beganUs));
+        if (!world.nodes().stream().map(Node::id).allMatch(closing.closed()::contains)) {
+            failedUs = nowUs();
+        }
+        var attempt = new Attempt(beganUs, timedUs, state.buckets(), hasFaults);
+        ChangeLog log = state.changeLog();
+        Point point = log.unwritten();
+        Base base = point == null ? null : point.name().base();
+        if (point != null) {
+            Violation.unless(store.hasFilesOf(point), "R6: %s is committed without its files", point.name());
+            committed.put(point.name().sequence(), point);
+            attempts.put(point.name().sequence(), attempt);
+        }
+        if (base != null) {
+            Violation.unless(
+                    beginningOf(base).us() >= rewrittenUs,
+                    "R10: %s builds on a backup from before an accepted loss or a recovery by force",
+                    point);
+        } else if (point == null && log.tail().pointMs() != before.tail().pointMs()) {
+            onPoint(Objects.requireNonNull(log.tail().last()), attempt);
+        } else if (closing.base() != null) {
+            skipped++;
+        }
+    }
+
+    private CutChecker.Beginning beginningOf(Base base) {
+        return backups.beginning(new BackupRef(world.document().clusterId(), base.backup()));
+    }
+
+    // ---- the store
+
+    void onWritten(Point point) {
+        long sequence = point.name().sequence();
+        Violation.unless(
+                point.equals(committed.get(sequence)), "R6: %s is written, not %s", point, committed.get(sequence));
+        if (written.add(sequence) && point.name().base() != null) {
+            onPoint(point.name(), Objects.requireNonNull(attempts.get(sequence)));
+        }
+    }
+
+    /** Called before the manifest or the files with this number go, by a pruning that need not keep earlier times. */
+    void onPruned(long sequence, long sinceMs) {
+        prunedUpTo = Math.max(prunedUpTo, sequence);
+        Bases bases = world.authority().latest().changeLog().bases();
+        Set<String> present = store.backups();
+        Stream<Base> ofPoints = committed.values().stream()
+                .map(Point::name)
+                .filter(name -> name.timeMs() >= sinceMs && written.contains(name.sequence()))
+                .flatMap(name -> Stream.ofNullable(name.base()))
+                .filter(base -> present.contains(base.backup()) && !backups.isCondemned(base.backup()))
+                .filter(base -> isWhole(base, sequence));
+        Stream.of(ofPoints, Stream.ofNullable(bases.running()), Stream.ofNullable(bases.newest()))
+                .flatMap(each -> each)
+                .forEach(base -> Violation.unless(
+                        base.from() > sequence, "R6: manifest %d is pruned, but %s needs it", sequence, base));
+    }
+
+    /** An earlier pruning may have gone by another clock. */
+    private boolean isWhole(Base base, long sequence) {
+        return base.from() <= sequence && store.list().stream().anyMatch(name -> name.sequence() == base.from());
+    }
+
+    private Timeline timeline(long upTo) {
+        Set<String> present = store.backups();
+        return new Timeline(
+                store.list().stream().filter(name -> name.sequence() <= upTo).toList(),
+                id -> present.contains(id) && !backups.isCondemned(id));
+    }
+
+    // ---- restores
+
+    private void onPoint(PointName name, Attempt attempt) {
+        boolean isAwaited = attempt.beganUs >= awaitedSinceUs;
+        if (!isAwaited && !dice.chance(restoresPerMille)) {
+            unchecked++;
+            return;
+        }
+        Base base = Objects.requireNonNull(name.base());
+        // A deposed leader's write may come very late.
+        boolean isNewest = name.sequence() == world.authority().latest().changeLog().sequence();
+        try {
+            Optional<Timeline.Plan> plan = timeline(name.sequence()).latest();
+            Violation.unless(
+                    plan.isPresent() || backups.isCondemned(base.backup()), "R6: %s cannot be restored", name);
+            if (plan.isPresent()) {
+                restore(plan.get(), attempt);
+                awaitedSinceUs = isAwaited ? Long.MAX_VALUE : awaitedSinceUs;
+            }
+        } catch (BackupFailure failure) {
+            Violation.unless(!isNewest && base.from() <= prunedUpTo, "R6: %s: %s", name, failure.message());
+        }
+    }
+
+    /** Restores a random time of a random range, whose own base may be gone by now. */
+    void restoreAnyTime() {
+        Timeline timeline = timeline(Long.MAX_VALUE);
+        if (timeline.ranges().isEmpty()) {
+            return;
+        }
+        Timeline.Range range = dice.pick(timeline.ranges());
+        long timeMs = dice.between(range.first().timeMs(), range.last().timeMs());
+        try {
+            Timeline.Plan plan = timeline.at(timeMs);
+            Violation.unless(plan.point().timeMs() <= timeMs, "R6: %s is chosen for %d", plan.point(), timeMs);
+            restore(plan, Objects.requireNonNull(attempts.get(plan.point().sequence())));
+        } catch (BackupFailure failure) {
+            throw new Violation("R6: a time within " + range + ": " + failure.message());
+        }
+    }
+
+    private void restore(Timeline.Plan plan, Attempt attempt) {
+        world.tellClient(() -> "restores " + plan.point() + " on " + plan.base() + ": " + attempt);
+        long wallMs = WallClock.trueMs(world.schedule().nowMs());
+        long deadMs = Math.max(wallMs, truth.latestClockMs().getAsLong());
+        LogStore.Restored result = store.restore(plan, wallMs);
+        Violation.unless(
+                result.buckets().equals(attempt.buckets), "R6: %s has the buckets %s", plan.point(), result.buckets());
+
+        Map<Key, KvObject> led = new HashMap<>();
+        result.objects().forEach((key, object) -> {
+            Violation.unless(key.baseBucket() < result.buckets().size(), "R6: %s is restored without its bucket", key);
+            if (isLed(key)) {
+                led.put(key, object);
+            } else {
+                object.siblings().forEach(sibling -> Violation.unless(
+                        stored.contains(new Written(key, sibling.dot())), "R5: nobody wrote %s of %s", sibling, key));
+            }
+        });
+        new LeaderPoint(rounds, led, attempt.beganUs, attempt.timedUs, deadMs).check(promisedShards());
+        truth.transactions().requireWholeWithReads(attempt.beganUs, result.objects());
+        truth.quorum()
+                .check(
+                        new QuorumPointChecker.Bounds(beginningOf(plan.base()), attempt.beganUs, failedUs, deadMs),
+                        result.objects(),
+                        result.merged());
+        restored++;
+        amidFaults += attempt.isAmidFaults ? 1 : 0;
+    }
+
+    /** An accepted loss ends the history of its shard. */
+    private List<SlotRange> promisedShards() {
+        Ring ring = world.decisions().newest().ring();
+        Key any = new Key(0, new byte[1]);
+        return IntStream.range(0, ring.shards())
+                .mapToObj(shard -> SlotRange.of(ring, shard))
+                .filter(slots -> truth.excusedUntilUs().applyAsLong(any.hiddenIn(slots.first(), new byte[0])) == 0)
+                .toList();
+    }
+}

@@ -1,0 +1,230 @@
+package dev.kvorum.sim.backup;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.log.LogSettings;
+import dev.kvorum.core.lane.Journal;
+import dev.kvorum.core.lane.ReplicationMessage;
+import dev.kvorum.core.lane.log.LogNews;
+import dev.kvorum.core.node.changelog.LogConfig;
+import dev.kvorum.core.node.changelog.LogInput;
+import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.version.KvObject;
+import dev.kvorum.sim.authority.Agreed;
+import dev.kvorum.sim.course.Blows;
+import dev.kvorum.sim.course.Patience;
+import dev.kvorum.sim.course.PointTally;
+import dev.kvorum.sim.engine.Dice;
+import dev.kvorum.sim.engine.Violation;
+import dev.kvorum.sim.world.Node;
+import dev.kvorum.sim.world.World;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+/** The part of a run that has a change log: its settings, the nodes' shells, and the wait for points. */
+public final class PointRun {
+
+    private static final long LIMIT_US = 120_000_000;
+    private static final long STEP_US = 50_000;
+    private static final int NO_LIMIT = 1 << 30;
+    private static final int USUAL_INTERVAL_MS = 5_000;
+
+    /** How much a run is about the log. */
+    public enum Aim {
+        /** The log runs beside the scenario, and some of its points are restored. */
+        BESIDE,
+        /** Faults also strike at the steps of a point, and most points are restored. */
+        AT_CLOSINGS,
+        /** One node at a time restarts, as soon as the log calls itself settled. There must be no gap. */
+        AT_RESTARTS
+    }
+
+    final World world;
+    final Backups backups;
+    final LogStore store;
+    final PointChecker checker;
+    final LogConfig config;
+
+    private final Aim aim;
+    private final Dice dice;
+    private final Blows blows;
+    private final PointAmbushes ambushes;
+    private final Map<Integer, LogShell> shells = new HashMap<>();
+    private final boolean beginsAmidFaults;
+    private final long keepMs;
+    private final int bufferBytes;
+    private final int intervalMs;
+    private final int refusalsPerMille;
+    private final int faultyBacklogBytes;
+
+    private LogSettings settings = LogSettings.OFF;
+    private int backlogBytes = NO_LIMIT;
+    private boolean hasFaults;
+    private boolean isResting;
+
+    /** Draws limits of seconds and kilobytes, so that a run reaches them. */
+    public PointRun(World world, Backups backups, Truth truth, Aim aim, Dice dice) {
+        this.world = world;
+        this.backups = backups;
+        this.aim = aim;
+        this.dice = dice;
+        blows = new Blows(world.schedule(), dice);
+        store = new LogStore(backups.archive, world.document().clusterId());
+        checker = new PointChecker(world, store, backups.checker, truth, aim == Aim.BESIDE ? 250 : 800, dice.split());
+        ambushes = new PointAmbushes(world, truth.transactions(), aim, dice.split());
+        config = new LogConfig(
+                dice.of(50, 200),
+                dice.of(300, 1_000),
+                dice.of(2_000, 15_000),
+                dice.of(200, 1_000),
+                dice.of(100_000, NO_LIMIT, NO_LIMIT),
+                dice.of(8, 4_096, 4_096));
+        intervalMs = aim == Aim.BESIDE ? dice.of(100, 300, 300, 1_000, 1_000, 5_000) : dice.of(100, 100, 300, 1_000);
+        keepMs = dice.chance(500) ? Long.MAX_VALUE : dice.of(500, 3_000);
+        bufferBytes = dice.of(1, 500, 20_000, NO_LIMIT);
+        boolean mayDrop = aim != Aim.AT_RESTARTS && dice.chance(400);
+        refusalsPerMille = mayDrop ? dice.of(0, 5, 20) / (bufferBytes == 1 ? 4 : 1) : 0;
+        faultyBacklogBytes = mayDrop ? dice.of(5_000, 50_000, 1_000_000, NO_LIMIT) : NO_LIMIT;
+        beginsAmidFaults = aim != Aim.AT_RESTARTS && dice.chance(150);
+        backups.outlastFaults();
+        world.authority().listen(this::onAgreed);
+    }
+
+    private void onAgreed(Agreed agreed) {
+        checker.onAgreed(agreed);
+        ambushes.onAgreed(agreed);
+    }
+
+    public PointTally tally() {
+        return checker.tally();
+    }
+
+    /** Most runs get their first point before the faults, or many would never have one. */
+    public void awaitFirstPoint() {
+        if (!beginsAmidFaults) {
+            backups.begin();
+            world.network().becomeCalm();
+            settings = new LogSettings(intervalMs, "first");
+            awaitPoint("the first point is made");
+            world.network().becomeRough();
+        }
+    }
+
+    public void begin() {
+        hasFaults = true;
+        checker.onFaultsBegun();
+        backlogBytes = faultyBacklogBytes;
+        backups.begin();
+        ambushes.begin();
+        if (!settings.isOn()) {
+            blows.after(dice.between(0, 2_000), () -> settings = new LogSettings(intervalMs, "first"));
+        } else if (aim != Aim.AT_RESTARTS && dice.chance(100)) {
+            blows.after(dice.between(0, 6_000), this::reconfigure);
+        }
+    }
+
+    /** The second store is the same under another name, so that the points from before the change can be checked. */
+    private void reconfigure() {
+        LogSettings next = new LogSettings(intervalMs, dice.chance(500) ? "first" : "second");
+        settings = next.equals(settings) ? LogSettings.OFF : next;
+        blows.after(dice.between(0, 1_000), () -> settings = next);
+    }
+
+    /** Ends the log's own faults. The caller starts and resumes the nodes. */
+    public void stop() {
+        hasFaults = false;
+        checker.onFaultsEnded();
+        backlogBytes = NO_LIMIT;
+        blows.end();
+        ambushes.end();
+        backups.heal();
+        settings = settings.isOn() ? settings : new LogSettings(intervalMs, "first");
+    }
+
+    /** Called when all faults have ended, and all clocks are right. From then on points are seldom, to save time. */
+    public void awaitResumption() {
+        awaitPoint("points resume (R8)");
+        Violation.unless(
+                aim != Aim.AT_RESTARTS || tally().gaps() == 0, "R9: the log has a gap, though it was called settled");
+        checker.restoreAnyTime();
+        settings = new LogSettings(USUAL_INTERVAL_MS, settings.store());
+        isResting = true;
+    }
+
+    /** Called at the end of the run, which may have recovered the authority by force, or left nodes dead. */
+    public void finish() {
+        if (world.nodes().stream().allMatch(Node::answers)) {
+            isResting = false;
+            settings = new LogSettings(Math.min(intervalMs, 300), settings.store());
+            awaitPoint("a last point has all writes (R8)");
+        }
+        checker.restoreAnyTime();
+    }
+
+    private void awaitPoint(String what) {
+        checker.awaitPoint();
+        new Patience(world.schedule(), LIMIT_US, this::describe).until(what, STEP_US, checker::hasAwaitedPoint);
+    }
+
+    private void describe() {
+        world.describe();
+        world.tellClient(() -> world.authority().latest().changeLog().toString());
+    }
+
+    // ---- what the nodes do
+
+    /** Called when a process has made its lanes, before their first input. */
+    public void onLanesMade(Node node) {
+        var shell = new LogShell(this, node, dice.split());
+        shells.put(node.index(), shell);
+        node.later(0, shell::tick);
+        checker.rounds.follow(node);
+    }
+
+    public void onLogged(Node node, LogNews news) {
+        Objects.requireNonNull(shells.get(node.index())).onNews(news);
+    }
+
+    public void onEnded(Node node) {
+        checker.onRecordsLost(node);
+    }
+
+    public void onStore(Key key, KvObject object) {
+        checker.onStore(key, object);
+    }
+
+    /** Called when a majority of the disks has this journal, which has whole pages and the staged objects. */
+    public void onDecided(SlotRange slots, Journal journal) {
+        checker.rounds.onDecided(slots, journal);
+    }
+
+    public long delayUs(ReplicationMessage message) {
+        return ambushes.delayUs(message);
+    }
+
+    // ---- for the shells
+
+    long nowUs() {
+        return world.schedule().nowUs();
+    }
+
+    long tickUs() {
+        return isResting ? dice.between(100_000L, 300_000L) : dice.between(10_000L, 100_000L) + ambushes.lagUs();
+    }
+
+    /** The limit of the backlog falls only while the nodes keep next to nothing. */
+    LogInput.Policy policy() {
+        return new LogInput.Policy(settings, keepMs, backlogBytes, bufferBytes);
+    }
+
+    boolean refusesBatch() {
+        return hasFaults && dice.chance(refusalsPerMille);
+    }
+
+    void requireStore(String name) {
+        if (!name.equals(settings.store())) {
+            throw new BackupFailure(BackupFailure.Code.STORE_UNAVAILABLE, "the node has another store by now");
+        }
+    }
+}
