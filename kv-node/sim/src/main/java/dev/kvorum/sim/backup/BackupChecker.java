@@ -9,6 +9,7 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.lane.cut.CutOrder.Extent;
+import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.Slots;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** Checks the store after each change, and each job when it ends. */
 final class BackupChecker {
@@ -117,7 +119,7 @@ final class BackupChecker {
     }
 
     private void requireRestored(BackupRef ref) {
-        Map<Key, KvObject> owed = needed(ref);
+        Map<Key, KvObject> owed = needed(ref, cut -> cut.horizonMs() != 0);
         for (SlotRange slots : NEW_SHARDS) {
             for (var one : archive.restore(ref, slots)) {
                 Violation.unless(owed.remove(one.getKey(), one.getValue()), "B3: %s brings back %s", ref, one);
@@ -125,17 +127,17 @@ final class BackupChecker {
         }
         Violation.unless(owed.isEmpty(), "B3: a restore of %s lacks %s", ref, owed);
         if (!archive.manifest(ref).heading().partial()) {
-            restores.accept(beginning(ref).us(), needed(ref));
+            restores.accept(beginning(ref).us(), needed(ref, _ -> false));
         }
     }
 
-    /** The objects of the backup's cuts that were not dead yet, or name pages. A base keeps all. */
-    private Map<Key, KvObject> needed(BackupRef ref) {
+    /** The objects of the backup's cuts that were not dead yet, or name pages. */
+    private Map<Key, KvObject> needed(BackupRef ref, Predicate<CutResult.Taken> keepsDeadKeys) {
         Map<Key, KvObject> needed = new TreeMap<>(Key.STORE_ORDER);
         for (Upload upload : archive.uploads(ref)) {
             upload.snapshot().forEach((key, stored) -> {
                 KvObject object = upload.cut().marks().shown(key, stored);
-                if (upload.cut().horizonMs() != 0
+                if (keepsDeadKeys.test(upload.cut())
                         || object.deadSinceMs() > upload.cut().wallMs()
                         || !Orphans.linksOf(object).isEmpty()) {
                     needed.put(key, object);

@@ -148,7 +148,7 @@ final class PointChecker {
     }
 
     private boolean isLed(Key key) {
-        return world.authority().latest().buckets().get(key.baseBucket()).isLed();
+        return world.decisions().newest().buckets().get(key.baseBucket()).isLed();
     }
 
     void onTimed(LogChange.Proceed proceed, long readUs) {
