@@ -28,6 +28,9 @@ public final class ChangeLogDraft {
     /** Only a long time without a point gathers so many, and they would swell the authority's state. */
     private static final int MAX_FORMER_SETS = 4_096;
 
+    /** About 20 s, for which a node that has the only other records is awaited. */
+    private static final int MAX_PATIENT_FAILURES = 7;
+
     /** What the log's rules need to know of the rest of the authority's state. */
     public interface Cluster {
         List<Row> rows();
@@ -146,7 +149,9 @@ public final class ChangeLogDraft {
                 node -> coverage.isUnbroken(node) && attempt.closed().contains(node),
                 cluster);
         int slot = attempt.firstIncomplete();
-        if (!missing.isEmpty()) {
+        if (!missing.isEmpty() && isBetterBroken(attempt, cluster)) {
+            breakOff("of the nodes " + missing + " some have restarted, and the others do not answer");
+        } else if (!missing.isEmpty()) {
             fail(new Setback(Setback.REPLICAS_MISSING, "the nodes " + missing + " do not record, or do not answer"));
         } else if (slot < Slots.COUNT && hasLeaderBucket(cluster)) {
             fail(new Setback(
@@ -156,6 +161,13 @@ public final class ChangeLogDraft {
         } else {
             closing = attempt.uploading(atMs, bases.needFiles() ? sequence + 1 : 0);
         }
+    }
+
+    /** A node may stay away for hours. If the others suffice for a new log, that is better than no points. */
+    private boolean isBetterBroken(Closing attempt, Cluster cluster) {
+        return trouble.failures() >= MAX_PATIENT_FAILURES
+                && lacking(cluster.rows().stream().map(Row::replicas), attempt.closed()::contains, cluster)
+                        .isEmpty();
     }
 
     /** Rule P6. Names a majority of one replica set that is not present; empty if there is none. */
