@@ -6,6 +6,7 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,8 +96,13 @@ public record ChangeLog(
 
     /** The log from this manifest on must be kept, whatever the store lists. */
     public long firstNeeded() {
-        Base oldest = bases.newest() != null ? bases.newest() : bases.running();
-        return oldest != null ? oldest.from() : sequence + 1;
+        Base ofClosing = closing == null ? null : closing.base();
+        Base ofUnwritten = unwritten == null ? null : unwritten.name().base();
+        return Stream.of(ofClosing, ofUnwritten, bases.newest(), bases.running())
+                .filter(Objects::nonNull)
+                .mapToLong(Base::from)
+                .min()
+                .orElse(sequence + 1);
     }
 
     public byte[] encode() {
