@@ -102,7 +102,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Scenario scenario = asked.beneathPoints(seed);
         PointRun.Aim aim = aimAtPoints(asked, scenario, flaws, luck.log());
         Scenario drawn = scenario.ofSeed(seed, flaws);
-        RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
+        RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()))
+                .withFewerFaults(aim == PointRun.Aim.AT_CLOSINGS ? luck.log().of(1, 4, 16) : 1);
         hasOutage = scenario.hasOutage(seed, usual.world());
         settings = hasOutage ? usual.withRetries() : usual;
         nothingFails = !hasOutage && (scenario == Scenario.MOVES || scenario == Scenario.SCALE);

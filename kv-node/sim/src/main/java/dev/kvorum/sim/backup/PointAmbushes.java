@@ -32,7 +32,11 @@ final class PointAmbushes {
     private final int lagsPerMille;
     private final int delaysPerMille;
 
+    /** The share of strikes that do not wait for a point since the last. They mostly leave a gap, and nothing to check. */
+    private final int recklessPerMille;
+
     private boolean isOn;
+    private boolean hasSeenPoint;
 
     /** The node that was restarted last, and the session with which it had recorded. */
     private @Nullable NodeId restarted;
@@ -47,6 +51,7 @@ final class PointAmbushes {
         this.blows = new Blows(world.schedule(), dice);
         this.cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
         this.strikesPerMille = dice.of(10, 30, 80);
+        this.recklessPerMille = dice.of(0, 0, 100, 500);
         this.lagsPerMille = dice.of(0, 50, 200);
         this.delaysPerMille = dice.of(0, 50, 300);
     }
@@ -69,10 +74,13 @@ final class PointAmbushes {
             blows.after(dice.of(0, 5, 50), this::restartIfSettled);
             return;
         }
+        hasSeenPoint |= change instanceof LogChange.Written
+                && agreed.after().changeLog().state() == ChangeLog.State.ARCHIVING;
         if (change instanceof LogChange.Begin && transactions.isBusy()) {
             blows.after(dice.between(0, 100), transactions::provoke);
         }
-        if (dice.chance(strikesPerMille)) {
+        if (dice.chance(strikesPerMille) && (hasSeenPoint || dice.chance(recklessPerMille))) {
+            hasSeenPoint = false;
             Node victim = change instanceof LogChange.Closed closed && dice.chance(500)
                     ? world.nodes().get(world.indexOf(closed.node()))
                     : dice.pick(world.nodes());

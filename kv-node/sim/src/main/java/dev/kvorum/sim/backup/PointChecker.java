@@ -20,6 +20,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.KvObject;
@@ -61,6 +62,9 @@ final class PointChecker {
 
     private record Written(Key key, Dot dot) {}
 
+    /** A node that is only away counts as failed after so many attempts without a point (rule P10). */
+    private static final int PATIENT_FAILURES = 7;
+
     final DecidedRounds rounds;
 
     private final World world;
@@ -92,6 +96,7 @@ final class PointChecker {
 
     private long awaitedSinceUs = Long.MAX_VALUE;
     private long prunedUpTo;
+    private int failuresInRow;
     private boolean hasFaults;
     private long restored;
     private long amidFaults;
@@ -160,7 +165,8 @@ final class PointChecker {
     void onAgreed(Agreed agreed) {
         ChangeLog before = agreed.before().changeLog();
         ChangeLog after = agreed.after().changeLog();
-        boolean isRewritten = agreed.answer() instanceof CommandResult.LossAccepted
+        boolean isRewritten = (agreed.answer() instanceof CommandResult.LossAccepted accepted
+ && agreed.before().shards().get(accepted.shard()).loss() == Loss.POSSIBLE)
                 || (agreed.before().isFounded()
                         && agreed.before().charter().generation()
                                 != agreed.after().charter().generation());
@@ -178,17 +184,20 @@ final class PointChecker {
             timedUs = Objects.requireNonNull(timesReadUs.get((LogChange.Proceed) change));
         } else if (was != null && is == null && after.completed() == was.interval()) {
             onCompleted(was, before, agreed.after());
-        } else if (was != null && is == null && was.base() != null) {
-            skipped++;
+        } else if (was != null && is == null) {
+            failuresInRow++;
+            skipped += was.base() == null ? 0 : 1;
         }
     }
 
     /** Apart from a change of the settings, only a majority of a replica set can break the log. */
     private void requireCause(@Nullable LogChange change, AuthorityState state) {
+        Closing closing = state.changeLog().closing();
         Predicate<NodeId> hasFailed = node -> {
             NodeEntry entry = state.node(node);
             return entry == null
                     || !entry.isCurrent()
+                    || (failuresInRow >= PATIENT_FAILURES && closing != null && !closing.closed().contains(node))
                     || lostUs.getOrDefault(node, 0L) >= savedUs.getOrDefault(node, 0L);
         };
         boolean hasCause = Stream.<Collection<NodeId>>concat(
@@ -210,6 +219,7 @@ final class PointChecker {
         ChangeLog log = state.changeLog();
         Point point = log.unwritten();
         Base base = point == null ? null : point.name().base();
+        failuresInRow = log.trouble().failures() > 0 ? failuresInRow + 1 : 0;
         if (point != null) {
             Violation.unless(store.hasFilesOf(point), "R6: %s is committed without its files", point.name());
             committed.put(point.name().sequence(), point);
@@ -218,8 +228,8 @@ final class PointChecker {
         if (base != null) {
             Violation.unless(
                     beginningOf(base).us() >= rewrittenUs,
-                    "R10: %s builds on a backup from before an accepted loss or a recovery by force",
-                    point);
+                    "R10: a point builds on %s from before an accepted loss or a recovery by force",
+                    base);
         } else if (point == null && log.tail().pointMs() != before.tail().pointMs()) {
             onPoint(Objects.requireNonNull(log.tail().last()), attempt);
         } else if (closing.base() != null) {

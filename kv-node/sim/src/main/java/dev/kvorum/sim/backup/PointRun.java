@@ -56,10 +56,9 @@ public final class PointRun {
     private final int bufferBytes;
     private final int intervalMs;
     private final int refusalsPerMille;
-    private final int faultyBacklogBytes;
 
     private LogSettings settings = LogSettings.OFF;
-    private int backlogBytes = NO_LIMIT;
+    private int backlogBytes;
     private boolean hasFaults;
     private boolean isResting;
 
@@ -85,7 +84,7 @@ public final class PointRun {
         bufferBytes = dice.of(1, 500, 20_000, NO_LIMIT);
         boolean mayDrop = aim != Aim.AT_RESTARTS && dice.chance(400);
         refusalsPerMille = mayDrop ? dice.of(0, 5, 20) / (bufferBytes == 1 ? 4 : 1) : 0;
-        faultyBacklogBytes = mayDrop ? dice.of(5_000, 50_000, 1_000_000, NO_LIMIT) : NO_LIMIT;
+        backlogBytes = mayDrop ? dice.of(5_000, 50_000, 1_000_000, NO_LIMIT) : NO_LIMIT;
         beginsAmidFaults = aim != Aim.AT_RESTARTS && dice.chance(150);
         backups.outlastFaults();
         world.authority().listen(this::onAgreed);
@@ -114,7 +113,6 @@ public final class PointRun {
     public void begin() {
         hasFaults = true;
         checker.onFaultsBegun();
-        backlogBytes = faultyBacklogBytes;
         backups.begin();
         ambushes.begin();
         if (!settings.isOn()) {
@@ -139,7 +137,7 @@ public final class PointRun {
         blows.end();
         ambushes.end();
         backups.heal();
-        settings = settings.isOn() ? settings : new LogSettings(intervalMs, "first");
+        settings = new LogSettings(Math.max(intervalMs, 1_000), settings.isOn() ? settings.store() : "first");
     }
 
     /** Called when all faults have ended, and all clocks are right. From then on points are seldom, to save time. */
@@ -213,7 +211,6 @@ public final class PointRun {
         return isResting ? dice.between(100_000L, 300_000L) : dice.between(10_000L, 100_000L) + ambushes.lagUs();
     }
 
-    /** The limit of the backlog falls only while the nodes keep next to nothing. */
     LogInput.Policy policy() {
         return new LogInput.Policy(settings, keepMs, backlogBytes, bufferBytes);
     }

@@ -14,6 +14,11 @@ import java.util.EnumSet;
 public record RunSettings(
         WorldSettings world, LoadSettings load, EnumSet<Fault> faults, int strikeMostMs, int unsafeMs) {
 
+    /** With the usual number of faults, a change log would seldom get a point between two of them. */
+    public RunSettings withFewerFaults(int divisor) {
+        return new RunSettings(world, load, faults, strikeMostMs * divisor, unsafeMs);
+    }
+
     public RunSettings withRetries() {
         return new RunSettings(world, load.withRetries(), faults, strikeMostMs, unsafeMs);
     }
