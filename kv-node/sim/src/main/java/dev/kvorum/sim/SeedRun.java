@@ -293,7 +293,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             backups.begin();
         }
         if (points != null) {
-            points.begin();
+            points.begin(chaos::moveHome);
         }
         long unsafeUs = settings.unsafeMs() * 1_000L - (awaitsFounding ? START_US : 0);
         world.schedule().runUntil(world.schedule().nowUs() + unsafeUs);

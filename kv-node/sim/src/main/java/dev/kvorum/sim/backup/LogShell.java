@@ -64,7 +64,7 @@ final class LogShell {
                     JobShell.clusterMsOf(node),
                     run.policy()));
         }
-        node.later(run.tickUs(), this::tick);
+        node.later(run.tickUs(node), this::tick);
     }
 
     /** The news passes to another thread, and keeps its order. */
@@ -97,7 +97,7 @@ final class LogShell {
     private void keep(long batch, Map<Key, KvObject> objects) {
         batches.put(batch, objects);
         keptBytes += LogStore.bytesOf(objects);
-        if (run.refusesBatch()) {
+        if (run.refusesBatch(node)) {
             // Until the runner hears of it, an upload may ask for the batch.
             forget(batch);
             node.later(dice.between(10L, 200_000L), () -> step(new LogInput.NotKept(batch, "the disk is full")));

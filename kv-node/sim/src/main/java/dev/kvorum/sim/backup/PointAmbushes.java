@@ -1,6 +1,7 @@
 package dev.kvorum.sim.backup;
 
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.backup.log.LogChange;
 import dev.kvorum.core.lane.ReplicationMessage;
@@ -11,6 +12,7 @@ import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.sim.authority.Agreed;
 import dev.kvorum.sim.course.Blows;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Cuts;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.transactions.TransactionRun;
@@ -38,6 +40,11 @@ final class PointAmbushes {
     private boolean isOn;
     private boolean hasSeenPoint;
 
+    /** The node whose disk refuses the next batch, and the one whose runner hangs next while its lanes go on. */
+    private @Nullable Node refusing;
+
+    private @Nullable Node hanging;
+
     /** The node that was restarted last, and the session with which it had recorded. */
     private @Nullable NodeId restarted;
 
@@ -56,8 +63,12 @@ final class PointAmbushes {
         this.delaysPerMille = dice.of(0, 50, 300);
     }
 
-    void begin() {
+    void begin(Action moveHome) {
         isOn = aim != PointRun.Aim.BESIDE;
+        // An election after a crash costs the point anyway (rule P7), so most rules matter only in the others.
+        if (aim == PointRun.Aim.AT_CLOSINGS && world.leaderBucket() >= 0 && dice.chance(600)) {
+            blows.repeat(dice.of(400, 1_500), moveHome);
+        }
     }
 
     void end() {
@@ -67,6 +78,9 @@ final class PointAmbushes {
     }
 
     void onAgreed(Agreed agreed) {
+        if (isOn && aim == PointRun.Aim.AT_CLOSINGS && agreed.before().isFounded()) {
+            strikeFormerSets(agreed.before(), agreed.after());
+        }
         if (!isOn || !(agreed.entry().command() instanceof Command.ChangeTheLog(LogChange change))) {
             return;
         }
@@ -88,15 +102,32 @@ final class PointAmbushes {
         }
     }
 
+    /** Restarts a node that has just left a replica set, and one that stays. */
+    private void strikeFormerSets(AuthorityState before, AuthorityState after) {
+        for (int shard = 0; after.epoch() != before.epoch() && shard < before.shards().size(); shard++) {
+            List<NodeId> former = before.shards().get(shard).row().replicas();
+            List<NodeId> present = after.shards().get(shard).row().replicas();
+            if (hasSeenPoint && !present.containsAll(former) && dice.chance(strikesPerMille)) {
+                hasSeenPoint = false;
+                NodeId staying = dice.pick(present);
+                former.stream()
+                        .filter(node -> node.equals(staying) || !present.contains(node))
+                        .forEach(node -> blows.after(0, () -> restart(world.nodes().get(world.indexOf(node)))));
+            }
+        }
+    }
+
     private void strike(Node victim) {
         world.tellClient(() -> "---- ambush at a point on " + victim);
-        switch (dice.below(6)) {
+        switch (dice.below(9)) {
             case 0, 1, 2 -> restart(victim);
             case 3 -> cuts.isolate(victim.index());
             case 4 -> {
                 cuts.isolate(victim.index());
                 world.nodes().forEach(other -> other.breakLinks(victim.index()));
             }
+            case 5, 6 -> refusing = victim;
+            case 7 -> hanging = victim;
             default -> {
                 victim.pause();
                 blows.after(dice.between(0, 2_500), victim::resume);
@@ -122,8 +153,18 @@ final class PointAmbushes {
         }
     }
 
+    boolean refusesBatch(Node node) {
+        boolean refuses = node.equals(refusing);
+        refusing = refuses ? null : refusing;
+        return refuses;
+    }
+
     /** By so much longer a node does not look at the authority's state, so that others are an interval ahead. */
-    long lagUs() {
+    long lagUs(Node node) {
+        if (isOn && node.equals(hanging)) {
+            hanging = null;
+            return dice.between(1_000_000L, 8_000_000L);
+        }
         return isOn && dice.chance(lagsPerMille) ? dice.between(0L, 500_000L) : 0;
     }
 

@@ -33,9 +33,11 @@ import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.WallClock;
 import dev.kvorum.sim.world.World;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -57,8 +59,9 @@ final class PointChecker {
      * An attempt that has ended with a manifest, or has found that the last one still holds.
      *
      * @param timedUs when the authority's leader read the clock for the point's time
+     * @param lostSets the replica sets since the point before, of which a majority has lost its records meanwhile
      */
-    private record Attempt(long beganUs, long timedUs, List<BucketSettings> buckets, boolean isAmidFaults) {}
+    private record Attempt(long beganUs, long timedUs, List<BucketSettings> buckets, boolean isAmidFaults, List<List<NodeId>> lostSets) {}
 
     private record Written(Key key, Dot dot) {}
 
@@ -84,6 +87,9 @@ final class PointChecker {
     private final Map<NodeId, Long> lostUs = new HashMap<>();
 
     private final Map<NodeId, Long> savedUs = new HashMap<>();
+
+    /** The replica sets since the last completed attempt. */
+    private final Map<List<NodeId>, Long> setsSinceUs = new LinkedHashMap<>();
 
     private long beganUs;
     private long timedUs;
@@ -171,6 +177,9 @@ final class PointChecker {
                         && agreed.before().charter().generation()
                                 != agreed.after().charter().generation());
         rewrittenUs = isRewritten ? nowUs() : rewrittenUs;
+        if (agreed.after().epoch() != agreed.before().epoch()) {
+            noteSets(agreed.after());
+        }
         LogChange change = agreed.entry().command() instanceof Command.ChangeTheLog(LogChange it) ? it : null;
         if (before.bases().isSound() && !after.bases().isSound() && !isRewritten) {
             requireCause(change, agreed.before());
@@ -215,7 +224,9 @@ final class PointChecker {
         if (!world.nodes().stream().map(Node::id).allMatch(closing.closed()::contains)) {
             failedUs = nowUs();
         }
-        var attempt = new Attempt(beganUs, timedUs, state.buckets(), hasFaults);
+        var attempt = new Attempt(beganUs, timedUs, state.buckets(), hasFaults, lostSets());
+        setsSinceUs.clear();
+        noteSets(state);
         ChangeLog log = state.changeLog();
         Point point = log.unwritten();
         Base base = point == null ? null : point.name().base();
@@ -235,6 +246,24 @@ final class PointChecker {
         } else if (closing.base() != null) {
             skipped++;
         }
+    }
+
+    private void noteSets(AuthorityState state) {
+        state.rows().forEach(row -> setsSinceUs.putIfAbsent(row.replicas(), nowUs()));
+    }
+
+    private List<List<NodeId>> lostSets() {
+        List<List<NodeId>> lost = new ArrayList<>();
+        setsSinceUs.forEach((set, sinceUs) -> {
+            long count = set.stream()
+                    .map(node -> lostUs.getOrDefault(node, 0L))
+                    .filter(us -> us > sinceUs && us < beganUs)
+                    .count();
+            if (count > world.settings().factor() / 2) {
+                lost.add(set);
+            }
+        });
+        return lost;
     }
 
     private CutChecker.Beginning beginningOf(Base base) {
@@ -347,6 +376,8 @@ final class PointChecker {
                         new QuorumPointChecker.Bounds(beginningOf(plan.base()), attempt.beganUs, failedUs, deadMs),
                         result.objects(),
                         result.merged());
+        // Most such points have all writes by luck, because the last replica has had them too.
+        Violation.unless(attempt.lostSets.isEmpty(), "R10: a point follows the failure of most of %s", attempt.lostSets);
         restored++;
         amidFaults += attempt.isAmidFaults ? 1 : 0;
     }

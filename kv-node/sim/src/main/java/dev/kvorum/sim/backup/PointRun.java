@@ -14,6 +14,7 @@ import dev.kvorum.sim.authority.Agreed;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.course.PointTally;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
@@ -110,11 +111,12 @@ public final class PointRun {
         }
     }
 
-    public void begin() {
+    /** @param moveHome gives some shard another leader */
+    public void begin(Action moveHome) {
         hasFaults = true;
         checker.onFaultsBegun();
         backups.begin();
-        ambushes.begin();
+        ambushes.begin(moveHome);
         if (!settings.isOn()) {
             blows.after(dice.between(0, 2_000), () -> settings = new LogSettings(intervalMs, "first"));
         } else if (aim != Aim.AT_RESTARTS && dice.chance(100)) {
@@ -207,16 +209,16 @@ public final class PointRun {
         return world.schedule().nowUs();
     }
 
-    long tickUs() {
-        return isResting ? dice.between(100_000L, 300_000L) : dice.between(10_000L, 100_000L) + ambushes.lagUs();
+    long tickUs(Node node) {
+        return isResting ? dice.between(100_000L, 300_000L) : dice.between(10_000L, 100_000L) + ambushes.lagUs(node);
     }
 
     LogInput.Policy policy() {
         return new LogInput.Policy(settings, keepMs, backlogBytes, bufferBytes);
     }
 
-    boolean refusesBatch() {
-        return hasFaults && dice.chance(refusalsPerMille);
+    boolean refusesBatch(Node node) {
+        return hasFaults && (ambushes.refusesBatch(node) || dice.chance(refusalsPerMille));
     }
 
     void requireStore(String name) {

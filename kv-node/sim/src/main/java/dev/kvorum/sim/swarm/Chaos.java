@@ -76,6 +76,11 @@ public final class Chaos {
         }
     }
 
+    /** Gives some shard another home, and so another leader, while no node fails. */
+    public void moveHome() {
+        administrator.strike(Fault.NEW_ENTRY);
+    }
+
     public LostVolumes volumes() {
         return volumes;
     }
