@@ -102,8 +102,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         Scenario scenario = asked.beneathPoints(seed);
         PointRun.Aim aim = aimAtPoints(asked, scenario, flaws, luck.log());
         Scenario drawn = scenario.ofSeed(seed, flaws);
-        RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()))
-                .withFewerFaults(aim == PointRun.Aim.AT_CLOSINGS ? luck.log().of(1, 4, 16) : 1);
+        RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
+        usual = aim == PointRun.Aim.ONLY_AT_CLOSINGS ? usual.withFewerFaults() : usual;
         hasOutage = scenario.hasOutage(seed, usual.world());
         settings = hasOutage ? usual.withRetries() : usual;
         nothingFails = !hasOutage && (scenario == Scenario.MOVES || scenario == Scenario.SCALE);
@@ -148,7 +148,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private static PointRun.@Nullable Aim aimAtPoints(
             Scenario asked, Scenario beneath, WorldSettings.Flaws flaws, Dice dice) {
         if (asked == Scenario.POINTS || flaws.area() == WorldSettings.Area.POINTS) {
-            return beneath == Scenario.CALM ? PointRun.Aim.AT_RESTARTS : PointRun.Aim.AT_CLOSINGS;
+            PointRun.Aim aim = dice.chance(250) ? PointRun.Aim.AT_CLOSINGS : PointRun.Aim.ONLY_AT_CLOSINGS;
+            return beneath == Scenario.CALM ? PointRun.Aim.AT_RESTARTS : aim;
         }
         return flaws.equals(WorldSettings.Flaws.NONE) && dice.chance(300) ? PointRun.Aim.BESIDE : null;
     }
@@ -198,6 +199,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         var truth = new Truth(quorum, led.transactions(), this::excusedUntilUs, clocks::latestMs);
         var run = new PointRun(world, bases, truth, aim, luck.split());
         led.showRoundsTo(run::onDecided);
+        if (aim == PointRun.Aim.ONLY_AT_CLOSINGS) {
+            led.endAmbushes();
+        }
         if (!takesBackups) {
             bases.askSeldom();
         }

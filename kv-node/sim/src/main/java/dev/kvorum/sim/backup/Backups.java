@@ -47,9 +47,9 @@ public final class Backups {
 
     private final World world;
     private final Dice dice;
-    private final int failurePerMille;
-    private final int slowPerMille;
     private final TreeMap<Integer, JobShell> shells = new TreeMap<>();
+    private int failurePerMille;
+    private int slowPerMille;
     private long outageUntilUs;
     private Code outage = Code.STORE_UNAVAILABLE;
     private long healedUs = Long.MAX_VALUE;
@@ -97,7 +97,12 @@ public final class Backups {
 
     /** Lets the person leave most backups to a change log. */
     public void askSeldom() {
-        jobsPerMille = dice.of(0, 20, 100);
+        jobsPerMille = dice.of(0, 20, 100, 300);
+    }
+
+    void spareStore() {
+        failurePerMille = 0;
+        slowPerMille = 0;
     }
 
     void outlastFaults() {
@@ -209,6 +214,15 @@ public final class Backups {
     public void onRequest(Node node, int slot, TransactionMessage message) {
         if (message instanceof TransactionMessage.Commit) {
             ambushes.onCommit(node, slot);
+        }
+    }
+
+    /** Real backups outlast many points of a change log. */
+    void linger(Node node, Action completion) {
+        if (servesLog && !isHealed() && dice.chance(400)) {
+            node.later(dice.between(0L, 1_000_000L), completion);
+        } else {
+            completion.run();
         }
     }
 

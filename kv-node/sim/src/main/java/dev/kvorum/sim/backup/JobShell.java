@@ -151,7 +151,7 @@ final class JobShell implements Leading.Listener {
                                         step(isAnswered ? new JobInput.Done(task) : new JobInput.Unanswered(task)));
             case JobEffect.ListStore(long task) -> ask(task, () -> new JobInput.Listed(task, archive.catalogue()));
             case JobEffect.CheckChain(long task, BackupRef ref) -> ask(task, () -> check(task, ref));
-            case JobEffect.WriteManifest order -> ask(order.task(), () -> complete(order));
+            case JobEffect.WriteManifest order -> backups.linger(node, () -> ask(order.task(), () -> complete(order)));
             case JobEffect.Delete order -> delete(order, 0);
             case JobEffect.TakeRange order ->
                 Pins.ask(node, order.task(), order.cut(), backups.pinUs(), (end, stored) -> onCut(order, end, stored));

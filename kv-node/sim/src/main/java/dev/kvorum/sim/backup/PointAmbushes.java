@@ -57,28 +57,32 @@ final class PointAmbushes {
         this.dice = dice;
         this.blows = new Blows(world.schedule(), dice);
         this.cuts = new Cuts(world.network(), world.schedule(), world.nodes().size(), dice.split());
-        this.strikesPerMille = dice.of(10, 30, 80);
+        this.strikesPerMille = dice.of(5, 15, 50);
         this.recklessPerMille = dice.of(0, 0, 100, 500);
-        this.lagsPerMille = dice.of(0, 50, 200);
+        this.lagsPerMille = dice.of(0, 10, 40);
         this.delaysPerMille = dice.of(0, 50, 300);
     }
 
     void begin(Action moveHome) {
         isOn = aim != PointRun.Aim.BESIDE;
         // An election after a crash costs the point anyway (rule P7), so most rules matter only in the others.
-        if (aim == PointRun.Aim.AT_CLOSINGS && world.leaderBucket() >= 0 && dice.chance(600)) {
+        if (aim.strikesClosings() && world.leaderBucket() >= 0 && dice.chance(600)) {
             blows.repeat(dice.of(400, 1_500), moveHome);
         }
     }
 
+    /** A last crash comes as the load ends, so that no later change of a key hides that an earlier one is missing. */
     void end() {
+        if (isOn && aim.strikesClosings() && hasSeenPoint && dice.chance(700)) {
+            dice.pick(world.nodes()).kill();
+        }
         isOn = false;
         blows.end();
         cuts.healAll();
     }
 
     void onAgreed(Agreed agreed) {
-        if (isOn && aim == PointRun.Aim.AT_CLOSINGS && agreed.before().isFounded()) {
+        if (isOn && aim.strikesClosings() && agreed.before().isFounded()) {
             strikeFormerSets(agreed.before(), agreed.after());
         }
         if (!isOn || !(agreed.entry().command() instanceof Command.ChangeTheLog(LogChange change))) {

@@ -37,8 +37,14 @@ public final class PointRun {
         BESIDE,
         /** Faults also strike at the steps of a point, and most points are restored. */
         AT_CLOSINGS,
+        /** The same with few other faults and a sound store, so that many points are made between the strikes. */
+        ONLY_AT_CLOSINGS,
         /** One node at a time restarts, as soon as the log calls itself settled. There must be no gap. */
-        AT_RESTARTS
+        AT_RESTARTS;
+
+        boolean strikesClosings() {
+            return this == AT_CLOSINGS || this == ONLY_AT_CLOSINGS;
+        }
     }
 
     final World world;
@@ -54,6 +60,7 @@ public final class PointRun {
     private final Map<Integer, LogShell> shells = new HashMap<>();
     private final boolean beginsAmidFaults;
     private final long keepMs;
+    private final long longestTickUs;
     private final int bufferBytes;
     private final int intervalMs;
     private final int refusalsPerMille;
@@ -80,14 +87,23 @@ public final class PointRun {
                 dice.of(200, 1_000),
                 dice.of(100_000, NO_LIMIT, NO_LIMIT),
                 dice.of(8, 4_096, 4_096));
-        intervalMs = aim == Aim.BESIDE ? dice.of(100, 300, 300, 1_000, 1_000, 5_000) : dice.of(100, 100, 300, 1_000);
+        intervalMs = switch (aim) {
+            case BESIDE -> dice.of(100, 300, 300, 1_000, 1_000, 5_000);
+            case AT_CLOSINGS, AT_RESTARTS -> dice.of(100, 100, 300, 1_000);
+            case ONLY_AT_CLOSINGS -> dice.of(100, 100, 300);
+        };
+        longestTickUs = aim == Aim.BESIDE ? dice.of(40_000, 100_000) : dice.of(20_000, 20_000, 60_000);
         keepMs = dice.chance(500) ? Long.MAX_VALUE : dice.of(500, 3_000);
         bufferBytes = dice.of(1, 500, 20_000, NO_LIMIT);
-        boolean mayDrop = aim != Aim.AT_RESTARTS && dice.chance(400);
+        boolean isRough = aim == Aim.BESIDE || aim == Aim.AT_CLOSINGS;
+        boolean mayDrop = isRough && dice.chance(400);
         refusalsPerMille = mayDrop ? dice.of(0, 5, 20) / (bufferBytes == 1 ? 4 : 1) : 0;
         backlogBytes = mayDrop ? dice.of(5_000, 50_000, 1_000_000, NO_LIMIT) : NO_LIMIT;
-        beginsAmidFaults = aim != Aim.AT_RESTARTS && dice.chance(150);
+        beginsAmidFaults = isRough && dice.chance(150);
         backups.outlastFaults();
+        if (aim == Aim.ONLY_AT_CLOSINGS) {
+            backups.spareStore();
+        }
         world.authority().listen(this::onAgreed);
     }
 
@@ -210,7 +226,7 @@ public final class PointRun {
     }
 
     long tickUs(Node node) {
-        return isResting ? dice.between(100_000L, 300_000L) : dice.between(10_000L, 100_000L) + ambushes.lagUs(node);
+        return !hasFaults ? dice.between(20_000L, isResting ? 400_000 : 100_000) : dice.between(2_000L, longestTickUs) + ambushes.lagUs(node);
     }
 
     LogInput.Policy policy() {
@@ -218,7 +234,7 @@ public final class PointRun {
     }
 
     boolean refusesBatch(Node node) {
-        return hasFaults && (ambushes.refusesBatch(node) || dice.chance(refusalsPerMille));
+        return ambushes.refusesBatch(node) || (hasFaults && dice.chance(refusalsPerMille));
     }
 
     void requireStore(String name) {

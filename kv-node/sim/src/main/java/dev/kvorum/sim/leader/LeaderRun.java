@@ -170,11 +170,16 @@ public final class LeaderRun {
         return histories;
     }
 
-    /** Ends the faults and the load. Requests that were sent go on, and may fail. */
-    public void stop() {
+    /** Leaves the faults to others, but keeps the load. */
+    public void endAmbushes() {
         if (ambushes != null) {
             ambushes.end();
         }
+    }
+
+    /** Ends the faults and the load. Requests that were sent go on, and may fail. */
+    public void stop() {
+        endAmbushes();
         if (failovers != null) {
             failovers.end();
         }

@@ -15,8 +15,8 @@ public record RunSettings(
         WorldSettings world, LoadSettings load, EnumSet<Fault> faults, int strikeMostMs, int unsafeMs) {
 
     /** With the usual number of faults, a change log would seldom get a point between two of them. */
-    public RunSettings withFewerFaults(int divisor) {
-        return new RunSettings(world, load, faults, strikeMostMs * divisor, unsafeMs);
+    public RunSettings withFewerFaults() {
+        return new RunSettings(world, load, faults, 16 * strikeMostMs, Math.max(unsafeMs, 8_000));
     }
 
     public RunSettings withRetries() {
