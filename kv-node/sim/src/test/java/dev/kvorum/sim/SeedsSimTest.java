@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.step.Machine;
+import dev.kvorum.sim.course.PointTally;
 import dev.kvorum.sim.engine.Trail;
 import dev.kvorum.sim.swarm.Scenario;
 import dev.kvorum.sim.world.World;
@@ -17,6 +18,7 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -108,6 +110,7 @@ class SeedsSimTest {
             BACKUP, 12495, the same
             BACKUP, 7704, a wiped node that was retired before it heard its former id was shut out for good
             BACKUP, 8164, the judge went by the number that the shard of a write had before a split
+            POINTS, 13, a pruning deleted the log of the base on which the point in the making builds
             CONSENSUS, 106, a leader that had appended its own removal did not stand any more after a restart
             CONSENSUS, 220, the same
             CONSENSUS, 609, a learner was never promoted under load since it never had the very last entry
@@ -202,6 +205,25 @@ class SeedsSimTest {
     @Test
     void theDefaultSwarmTakesBackups() {
         assertThat(requireSound(20, Scenario.SWARM).backups()).isPositive();
+    }
+
+    /** These seeds have transactions, restarts in turn, and crashes. */
+    @Test
+    @Tag("slow")
+    void pointsAreRestoredAmidTheFaults() {
+        PointTally all = LongStream.of(4, 6, 9)
+                .mapToObj(seed -> requireSound(seed, Scenario.POINTS).points())
+                .reduce(PointTally.NONE, PointTally::plus);
+
+        assertThat(all.amidFaults()).isGreaterThan(5);
+        assertThat(all.skipped()).isPositive();
+    }
+
+    @Test
+    @Tag("slow")
+    void theDefaultSwarmRestoresPoints() {
+        assertThat(LongStream.rangeClosed(1, FIXED_SEEDS)
+                .anyMatch(seed -> requireSound(seed, Scenario.SWARM).points().restored() > 0)).isTrue();
     }
 
     @Test

@@ -1,4 +1,4 @@
-/** Backups in a simulated cluster: each node's job runner, a store that fails, and the checks of what it holds. */
+/** Backups and the change log in a simulated cluster: the runners, a store that fails, and the checks of what it holds. */
 @NullMarked
 package dev.kvorum.sim.backup;
 
