@@ -37,7 +37,8 @@ final class CrdYaml {
     /** This field has the schema of a pod's affinity, whose inner fields Kubernetes describes. */
     static final String AFFINITY = "pod.affinity";
 
-    private static final List<String> COLUMNS = List.of("Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Age");
+    private static final List<String> COLUMNS =
+            List.of("Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Recovery-Point", "Age");
 
     private CrdYaml() {}
 
@@ -54,6 +55,8 @@ final class CrdYaml {
         spec.findValues("cpu").forEach(cpu -> takeFractions((ObjectNode) cpu));
         fitIntoList(spec.at("/zones/items/properties/resources"));
         takeNamesAndReferences((ObjectNode) spec.at("/pod/properties/imagePullSecrets"));
+        takeUnixTimeToo((ObjectNode) spec.at("/restore/properties/at"));
+        takeUnixTimeToo((ObjectNode) spec.at("/restore/properties/before"));
 
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
         schema.put("description", "A sharded, replicated key-value store managed by the Kvorum operator.");
@@ -184,6 +187,14 @@ final class CrdYaml {
                     .putArray("required")
                     .add("name");
         }
+    }
+
+    /** YAML makes a number of an unquoted Unix time. The Java field stays text, since IntOrString has only 32 bits. */
+    private static void takeUnixTimeToo(ObjectNode time) {
+        time.remove("type");
+        ArrayNode types = time.put("x-kubernetes-int-or-string", true).putArray("anyOf");
+        types.addObject().put("type", "integer");
+        types.addObject().put("type", "string");
     }
 
     private static void orderColumns(ObjectNode version, List<String> order) {

@@ -72,6 +72,7 @@ final class StandNodes implements NodeAdmin, UserAdmin {
                 0,
                 jobs.keys(pod),
                 null,
+                null,
                 null);
     }
 

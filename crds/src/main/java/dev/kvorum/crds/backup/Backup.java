@@ -35,6 +35,11 @@ public record Backup(
         @ValidationRule(value = BackupRules.SPAN_RULE, message = "spec.backup.keep" + BackupRules.NO_SPAN)
         String keep,
 
+        @JsonPropertyDescription("Also writes a change log to the store, for point-in-time recovery. {} switches it on"
+                + " with the defaults. No node restarts.")
+        @Nullable
+        Continuous continuous,
+
         @JsonPropertyDescription(
                 "When to test that the latest backup can be restored, as a cron expression. If unset, never.")
         @Size(max = 128)

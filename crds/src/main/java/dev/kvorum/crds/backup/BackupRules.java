@@ -1,7 +1,6 @@
 package dev.kvorum.crds.backup;
 
 import io.fabric8.kubernetes.api.model.IntOrString;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,15 +16,20 @@ public final class BackupRules {
     static final String PREFIX = "^[A-Za-z0-9][-A-Za-z0-9_.]*(/[A-Za-z0-9][-A-Za-z0-9_.]*)*$";
     static final String ENDPOINT = "^https?://([-A-Za-z0-9.]+|\\[[0-9a-fA-F:]+\\])(:[0-9]{1,5})?/?$";
     static final String ID = "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$";
-    static final String TIME =
-            "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$";
     static final String RATE = "^[1-9][0-9]{0,8}(Ki|Mi|Gi)?$";
     private static final String CRON = "^[-0-9*/,]+( +[-0-9*/,]+){2}( +[-0-9A-Za-z*/,]+){2}$";
     private static final String SPAN = "^[1-9][0-9]{0,4}[smhd]$";
+    private static final String INTERVAL = "^(([1-9][0-9]?|[1-5][0-9][0-9]|600)s|([1-9]|10)m)$";
+
+    /** Only the commonest mistake, because a longer pattern is too costly for CEL. The operator parses the time. */
+    private static final String ZONELESS = "^[0-9]+-[-0-9]+([T ][0-9:.]+)?$";
 
     static final String CRON_RULE = "self.matches('" + CRON + "')";
     static final String SPAN_RULE = "self.matches('" + SPAN + "')";
     static final String BEFORE_RULE = "!has(self.before) || self.backup == 'latest'";
+    static final String AT_RULE = "!has(self.at) || (self.backup == 'latest' && !has(self.before))";
+    static final String INTERVAL_RULE = "self.matches('" + INTERVAL + "')";
+    static final String ZONE_RULE = "type(self) == int || !self.matches('" + ZONELESS + "')";
 
     static final String NO_CRON =
             " is not a cron schedule; use minute, hour, day, month and weekday, such as \"0 4 * * 0\"";
@@ -35,6 +39,10 @@ public final class BackupRules {
     static final String ONE_PLACE = "a store has both s3 and claimName, or neither; set one";
     static final String ONE_LOGIN = "s3 has both credentialsSecret and workloadIdentity: true, or neither; set one";
     static final String BEFORE_AN_ID = "before cannot be combined with a backup ID; remove one of them";
+    static final String AT_AND_MORE = "at cannot be combined with a backup ID or before; keep only one of them";
+    static final String NO_INTERVAL = "spec.backup.continuous.interval is not valid; use 1s to 600s, or 1m to 10m";
+    static final String NO_ZONE = " needs a time of day and a time zone, such as 2027-01-05T09:00:00Z for UTC,"
+            + " 2027-01-05 10:00 +01:00 or 2027-01-05 10:00 Europe/Berlin";
 
     private final List<String> broken = new ArrayList<>();
 
@@ -59,15 +67,22 @@ public final class BackupRules {
         unless(fits(backup.rehearse(), CRON), "spec.backup.rehearse" + NO_CRON);
         unless(fits(backup.fullEvery(), SPAN), "spec.backup.fullEvery" + NO_SPAN);
         unless(fits(backup.keep(), SPAN), "spec.backup.keep" + NO_SPAN);
+        Continuous log = backup.continuous();
+        if (log != null) {
+            unless(fits(log.interval(), INTERVAL), NO_INTERVAL);
+            unless(fits(log.keep(), SPAN), "spec.backup.continuous.keep" + NO_SPAN);
+        }
         IntOrString rate = backup.bytesPerSecondPerNode();
         unless(rate.getIntVal() == null ? fits(rate.getStrVal(), RATE) : rate.getIntVal() >= 1, NO_RATE);
     }
 
     private void judgeRestore(Restore restore) {
         judgeForm("spec.restore.backup", restore.backup(), ID);
+        unless(restore.at() == null || !restore.at().matches(ZONELESS), "spec.restore.at" + NO_ZONE);
+        unless(restore.before() == null || !restore.before().matches(ZONELESS), "spec.restore.before" + NO_ZONE);
         unless(
-                restore.before() == null || isTime(restore.before()),
-                "spec.restore.before is " + restore.before() + "; use a time such as 2027-01-05T09:00:00Z");
+                restore.at() == null || (restore.backup().equals(Restore.LATEST) && restore.before() == null),
+                AT_AND_MORE);
         unless(restore.before() == null || restore.backup().equals(Restore.LATEST), BEFORE_AN_ID);
         if (restore.store() != null) {
             judgeStore("spec.restore.store", restore.store());
@@ -96,11 +111,6 @@ public final class BackupRules {
 
     private static boolean fits(@Nullable String value, String form) {
         return value == null || value.matches(form);
-    }
-
-    private static boolean isTime(String text) {
-        return text.matches(TIME)
-                && YearMonth.parse(text.substring(0, 7)).isValidDay(Integer.parseInt(text.substring(8, 10)));
     }
 
     private void unless(boolean holds, String message) {

@@ -10,20 +10,30 @@ import io.fabric8.generator.annotation.ValidationRule;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The backup from which a new cluster is founded. It has no effect on volumes that hold data. */
+/** The backup or the recovery point from which a new cluster is founded. It has no effect on volumes that hold data. */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = BackupRules.BEFORE_RULE, message = BackupRules.BEFORE_AN_ID)
+@ValidationRule(value = BackupRules.AT_RULE, message = BackupRules.AT_AND_MORE)
 public record Restore(
-        @JsonPropertyDescription("A backup ID, or latest for the newest completed backup.")
+        @JsonPropertyDescription(
+                "A backup ID, or latest for the newest completed backup with the change log that follows it.")
         @Default(Restore.LATEST)
         @Size(max = 64)
         @Pattern(BackupRules.ID)
         String backup,
 
         @JsonPropertyDescription(
-                "With latest, considers only backups that started before this time, such as 2027-01-05T09:00:00Z.")
-        @Size(max = 20)
-        @Pattern(BackupRules.TIME)
+                "Restores the last recovery point up to this time, such as 2027-01-05T09:00:00Z or 2027-01-05 10:00"
+                        + " Europe/Berlin. Needs the change log of backup.continuous.")
+        @Size(max = 128)
+        @ValidationRule(value = BackupRules.ZONE_RULE, message = "spec.restore.at" + BackupRules.NO_ZONE)
+        @Nullable
+        String at,
+
+        @JsonPropertyDescription("With latest, restores the newest backup that started before this time, without the"
+                + " change log. Written like at.")
+        @Size(max = 128)
+        @ValidationRule(value = BackupRules.ZONE_RULE, message = "spec.restore.before" + BackupRules.NO_ZONE)
         @Nullable
         String before,
 

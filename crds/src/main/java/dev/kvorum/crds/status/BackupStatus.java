@@ -31,4 +31,24 @@ public record BackupStatus(
         String scheduledUntil,
 
         @JsonPropertyDescription("The time up to which backup.rehearse has been processed.") @Size(max = 40) @Nullable
-        String rehearsalsUntil) {}
+        String rehearsalsUntil,
+
+        @JsonPropertyDescription("The recovery points of backup.continuous.") @Nullable
+        ContinuousStatus continuous,
+
+        @JsonPropertyDescription("The last restart, removal or sleep that waited for a recovery point.") @Nullable
+        DelayedStop delayedStop) {
+
+    public BackupStatus with(@Nullable DelayedStop stop) {
+        return new BackupStatus(
+                lastCompleted,
+                lastCompletedId,
+                overdueAt,
+                lastRehearsed,
+                rehearsalFailure,
+                scheduledUntil,
+                rehearsalsUntil,
+                continuous,
+                stop);
+    }
+}

@@ -5,6 +5,7 @@ import static dev.kvorum.operator.act.ActionEvents.name;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.NodeReport;
@@ -159,6 +160,15 @@ public class Actor {
                     Reason.FOUNDING_REFUSED,
                     "the nodes are too old for a bucket of the spec, such as a sharded Redis; update spec.image (" + why
                             + ")");
+        }
+        if (action instanceof Action.Load load
+                && load.order() instanceof LoadOrder.Search search
+                && search.at() != null
+                && e.isRefusal()) {
+            return new Finding(
+                    ConditionType.DEGRADED,
+                    Reason.RESTORE_REFUSED,
+                    "spec.restore.at needs nodes of 0.4.0 or later; check spec.image (" + why + ")");
         }
         if (e.isRefusal()) {
             return new Finding(

@@ -37,10 +37,16 @@ public class ClusterMeter {
         Place place = new Place(
                 resource.getMetadata().getNamespace(), resource.getMetadata().getName());
         Shown former = shown.get(place);
-        if (former != null && (former.status.backup() == null) != (status.backup() == null)) {
+        if (former != null && !optionalParts(former.status).equals(optionalParts(status))) {
             forget(place.namespace(), place.name());
         }
         shown.computeIfAbsent(place, any -> begin(place, status)).status = status;
+    }
+
+    /** Gauges are registered once, so they are registered again when one of these comes or goes. */
+    private static List<Boolean> optionalParts(KVClusterStatus status) {
+        BackupStatus backup = status.backup();
+        return List.of(backup != null, backup != null && backup.continuous() != null);
     }
 
     /** Removes the metrics of a KVCluster that was deleted. */

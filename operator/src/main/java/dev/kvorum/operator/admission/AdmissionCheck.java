@@ -42,7 +42,7 @@ public record AdmissionCheck(Observed seen, ClusterView view) {
                     "retry refused pods",
                     seen.statefulSets().flatMap(set -> retry(set, now).stream()).toList()));
         }
-        return new Plan(steps, plan.remarks(), plan.running(), plan.clusterId(), plan.lookAgain());
+        return new Plan(steps, plan.remarks(), plan.running(), plan.clusterId(), plan.lookAgain(), plan.delayedStop());
     }
 
     private Step checked(Step step, Plan plan) {

@@ -4,6 +4,7 @@ import dev.kvorum.crds.backup.Backup;
 import dev.kvorum.crds.backup.JobStatus;
 import dev.kvorum.crds.status.BackupStatus;
 import dev.kvorum.operator.act.ServerWords;
+import dev.kvorum.operator.backups.plan.Archiving;
 import dev.kvorum.operator.backups.plan.BackedUp;
 import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.backups.plan.JobsSeen;
@@ -102,12 +103,16 @@ public final class BackupPass {
         jobs.lookAgain().ifPresent(waits::add);
         Backup spec = seen.spec().backup();
         if (spec == null) {
-            return new BackupReport(Optional.empty(), null, Optional.empty(), lookAgain());
+            return new BackupReport(Optional.empty(), Optional.empty(), null, Optional.empty(), lookAgain());
         }
         var timetable = new Timetable(seen, spec, jobs);
-        BackupStatus status = timetable.status(follow(timetable));
+        Optional<Archiving> log = Optional.ofNullable(spec.continuous()).map(on -> new Archiving(seen, on, jobs.now()));
+        log.flatMap(Archiving::lookAgain).ifPresent(waits::add);
+        BackupStatus status =
+                timetable.status(follow(timetable), log.map(Archiving::status).orElse(null));
         return new BackupReport(
                 Optional.of(new BackedUp(seen, jobs, timetable, status).finding(refusal)),
+                log.map(Archiving::finding),
                 status,
                 jobs.report().map(JobsReport::otherClusters),
                 lookAgain());

@@ -88,12 +88,30 @@ public record BootstrapDocument(
     @JsonIgnoreProperties(ignoreUnknown = true)
     public record Node(String id, String name, String zone, int weight, String host, Ports ports) {}
 
-    /** A backup as a node has found it. The operator sets only the time, when all nodes have loaded it. */
+    /**
+     * A backup as a node has found it. The operator sets only the time, when all nodes have loaded it.
+     *
+     * @param buckets those that exist at the recovery point, if there is one
+     * @param point the time of the recovery point up to which the change log is replayed; null for the backup alone
+     */
     @JsonIgnoreProperties(ignoreUnknown = true)
-    public record Origin(List<String> lineage, String backup, List<String> buckets, long restoredAtMs) {
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+    public record Origin(
+            List<String> lineage,
+            String backup,
+            List<String> buckets,
+            long restoredAtMs,
+            @Nullable String point) {
+
+        /** What is restored, as text for the status. */
+        public String description() {
+            return point == null
+                    ? "backup " + backup
+                    : "the recovery point " + point + " (backup " + backup + " and its change log)";
+        }
 
         public Origin at(long wallMs) {
-            return new Origin(lineage, backup, buckets, wallMs);
+            return new Origin(lineage, backup, buckets, wallMs, point);
         }
     }
 

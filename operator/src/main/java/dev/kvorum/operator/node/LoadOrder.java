@@ -8,9 +8,10 @@ public sealed interface LoadOrder {
 
     String name();
 
-    /** Finds the backup in the store. */
+    /** Finds the backup in the store. {@code at} takes the place of {@code backup} and {@code before}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Search(String name, String backup, @Nullable String before, String ifNone) implements LoadOrder {}
+    record Search(String name, @Nullable String backup, @Nullable String before, @Nullable String at, String ifNone)
+            implements LoadOrder {}
 
     /** Loads the node's shards of the document's origin. */
     record Load(String name, BootstrapDocument founding) implements LoadOrder {}

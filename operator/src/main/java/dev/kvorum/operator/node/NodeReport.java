@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param restore null from a node that is not empty, or too old to load a backup
  * @param largeShards by name, the estimated bytes of the large buckets with {@code oneSlot} that the node holds; null
  *     from a node that is too old, or has not sampled them yet
+ * @param changeLog null if continuous backup was never on, or the node is too old for it
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 public record NodeReport(
@@ -56,7 +57,8 @@ public record NodeReport(
         int featureLevel,
         @Nullable KeysReport keys,
         @Nullable LoadReport restore,
-        @Nullable Map<String, Long> largeShards) {
+        @Nullable Map<String, Long> largeShards,
+        @Nullable ChangeLogReport changeLog) {
 
     public NodeReport {
         bucketIds = List.copyOf(Objects.requireNonNullElse(bucketIds, List.of()));
@@ -101,7 +103,40 @@ public record NodeReport(
                 && buckets.equals(other.buckets)
                 && bucketIds.equals(other.bucketIds)
                 && Objects.equals(largeShards, other.largeShards)
+                && Objects.equals(calmLog(), other.calmLog())
                 && settings.equals(other.settings);
+    }
+
+    /** This report without the newest recovery point, which moves every few seconds. */
+    public NodeReport calm() {
+        return new NodeReport(
+                id,
+                name,
+                zone,
+                state,
+                reason,
+                clusterId,
+                epoch,
+                ringHash,
+                version,
+                shards,
+                factor,
+                buckets,
+                bucketIds,
+                nodes,
+                steady,
+                full,
+                slow,
+                settings,
+                featureLevel,
+                keys,
+                restore,
+                largeShards,
+                calmLog());
+    }
+
+    private @Nullable ChangeLogReport calmLog() {
+        return changeLog == null ? null : changeLog.calm();
     }
 
     /** The state of a node, as the node itself reports it. */

@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The last answer of the node in a pod to the operator's polling. It holds no counters except the progress of copying
- * or moving shards. So the answers of a healthy node stay equal, and trigger no pass.
+ * or moving shards, and the newest recovery point. So the {@link #calm} answers of a healthy node stay equal, and
+ * trigger no pass.
  */
 public sealed interface NodeAnswer {
 
@@ -118,6 +119,20 @@ public sealed interface NodeAnswer {
             case Silent _ -> Optional.empty();
             case Answered answered -> Optional.of(answered.report());
         };
+    }
+
+    /** This answer without the newest recovery point, which the periodic pass picks up. */
+    default NodeAnswer calm() {
+        return this instanceof Answered it && it.report().changeLog() != null
+                ? new Answered(
+                        it.report().calm(),
+                        it.members(),
+                        it.copying(),
+                        it.transitions(),
+                        it.ring(),
+                        it.leads(),
+                        it.cutOff())
+                : this;
     }
 
     /** How far the node is with copying its shards; empty if it copies none, or does not say. */

@@ -135,8 +135,9 @@ public class NodePoller implements NodeWatch {
         try {
             while (node.watchedAt.isAfter(Instant.now().minus(FORGOTTEN_AFTER)) && exists.test(target.cluster())) {
                 NodeAnswer answer = ask(target.door(), node);
-                if (!answer.equals(node.answer)) {
-                    node.answer = answer;
+                boolean isNews = !answer.calm().equals(node.answer.calm());
+                node.answer = answer;
+                if (isNews) {
                     wake.accept(target.cluster());
                 }
                 boolean isMoving = answer instanceof Answered answered && answered.isMoving();

@@ -7,6 +7,7 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.NodeConfigMap;
 import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.ChangeLogReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
 import dev.kvorum.operator.node.NodeReport;
@@ -151,6 +152,11 @@ public record Observed(
                 .filter(pod -> pod.answer() instanceof Answered answered && answered.leads() && answered.ring() != null)
                 .max(Comparator.comparingLong(
                         pod -> pod.answer().heard().orElseThrow().epoch()));
+    }
+
+    /** The change log as the authority's leader reports it. The polled answers of other nodes may have older points. */
+    public Optional<ChangeLogReport> changeLog() {
+        return leader().flatMap(pod -> pod.answer().heard()).map(NodeReport::changeLog);
     }
 
     /**

@@ -21,6 +21,7 @@ import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Plan;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
+import dev.kvorum.operator.plan.store.PointWait;
 import dev.kvorum.operator.plan.volumes.Remake;
 import dev.kvorum.operator.plan.volumes.VolumeGrowth;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -76,7 +77,8 @@ public final class Planner {
                 (seen, desired) -> new VolumeGrowth(seen, desired.running()).removeOversized(),
                 Planner::makeObjects,
                 Planner::removeObjects));
-        steps.addAll(Sleep.isOn(observed) ? List.of(VolumeClaims::mark) : whileAwake(replacement, now));
+        boolean sleeps = Sleep.isOn(observed) || Sleep.isImminent(observed);
+        steps.addAll(sleeps ? List.of(VolumeClaims::mark) : whileAwake(replacement, now));
         return steps;
     }
 
@@ -143,11 +145,14 @@ public final class Planner {
         Observed seen = followed.seen();
         KeysPlan keys = KeysPlan.of(seen, desired.running().pods(seen.cluster()), site.lifetimes(), now);
         var replacement = Replacement.of(seen, machines, desired.roster().leavers()::isLeaving, now);
+        var pointWait = new PointWait(seen);
+        if (Sleep.isImminent(seen)) {
+            pointWait.beforeSleep();
+        }
         var steps = new ArrayList<Step>();
         for (var step : seen.spec().paused() ? WHILE_PAUSED : steps(seen, keys, replacement, now)) {
-            Step next = step.apply(seen, desired);
-            steps.add(next);
-            if (stops(next)) {
+            steps.addAll(pointWait.delay(step.apply(seen, desired)));
+            if (stops(steps.getLast())) {
                 break;
             }
         }
@@ -157,9 +162,10 @@ public final class Planner {
                         .toList(),
                 Sleep.running(seen, desired.running()),
                 accepted(seen),
-                Stream.of(lookAgain(seen, desired), keys.lookAgain(), replacement.lookAgain())
+                Stream.of(lookAgain(seen, desired), keys.lookAgain(), replacement.lookAgain(), pointWait.lookAgain())
                         .flatMap(Optional::stream)
-                        .min(Comparator.naturalOrder()));
+                        .min(Comparator.naturalOrder()),
+                pointWait.note());
     }
 
     /**
@@ -200,6 +206,7 @@ public final class Planner {
                 List.of(refused),
                 Findings.paused(followed.seen()),
                 new Topology(List.of()),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty());
     }

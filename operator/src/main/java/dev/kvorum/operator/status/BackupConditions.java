@@ -1,12 +1,16 @@
 package dev.kvorum.operator.status;
 
 import dev.kvorum.crds.backup.Restore;
+import dev.kvorum.keys.backup.Times;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.BootstrapDocument.Origin;
 import dev.kvorum.operator.node.jobs.JobsReport.OtherCluster;
 import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.spec.RestoreTimes;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Plan;
 import dev.kvorum.operator.plan.step.Reason;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,6 +28,12 @@ record BackupConditions(Observed seen, Conditions conditions) {
             backups.others()
                     .ifPresentOrElse(this::judgePrefix, () -> conditions.keep(ConditionType.BACKUP_PREFIX_SHARED));
         });
+        backups.archiving()
+                .ifPresent(found -> conditions.add(
+                        found.type(),
+                        found.reason().isArchiving() ? "True" : "False",
+                        found.reason(),
+                        found.message()));
         if (seen.spec().restore() != null && plan.clusterId().isPresent()) {
             judgeRestore(seen.spec().restore());
         }
@@ -55,15 +65,27 @@ record BackupConditions(Observed seen, Conditions conditions) {
                                 .collect(Collectors.joining(", ")));
     }
 
+    /** The spec may have changed since the bootstrap. */
+    private static boolean isAsked(Origin origin, Restore asked) {
+        try {
+            return new RestoreTimes(asked)
+                    .at()
+                    .map(time -> origin.point() != null
+                            && !Instant.parse(origin.point()).isAfter(time))
+                    .orElseGet(() -> List.of(Restore.LATEST, origin.backup()).contains(asked.backup()));
+        } catch (Times.Invalid reportedAsInvalidSpec) {
+            return false;
+        }
+    }
+
     private void judgeRestore(Restore asked) {
-        Optional<String> loaded = seen.document().map(BootstrapDocument::origin).map(origin -> origin.backup());
-        if (loaded.filter(id -> List.of(Restore.LATEST, id).contains(asked.backup()))
-                .isPresent()) {
+        Optional<Origin> loaded = seen.document().map(BootstrapDocument::origin);
+        if (loaded.filter(origin -> isAsked(origin, asked)).isPresent()) {
             conditions.add(
                     ConditionType.RESTORED,
                     "True",
                     Reason.BACKUP_LOADED,
-                    "the cluster was bootstrapped from backup " + loaded.get() + ". " + ONLY_AT_BOOTSTRAP);
+                    "the cluster was bootstrapped from " + loaded.get().description() + ". " + ONLY_AT_BOOTSTRAP);
         } else {
             String why = asked.ifNone() == Restore.IfNone.EMPTY ? "the store had no backup, or " : "";
             conditions.add(

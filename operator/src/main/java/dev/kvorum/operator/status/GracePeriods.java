@@ -73,7 +73,7 @@ public final class GracePeriods {
                 : plan.lookAgain()
                         .filter(time -> time.compareTo(LOOK_AGAIN) < 0)
                         .or(() -> Optional.of(LOOK_AGAIN));
-        return new Plan(plan.steps(), remarks, plan.running(), plan.clusterId(), lookAgain);
+        return new Plan(plan.steps(), remarks, plan.running(), plan.clusterId(), lookAgain, plan.delayedStop());
     }
 
     private static Set<State> states(Observed seen, Plan plan, RingHealth ring) {

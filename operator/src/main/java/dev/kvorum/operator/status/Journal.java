@@ -80,6 +80,8 @@ public final class Journal {
             case "Secure" -> condition.reason().equals(Reason.CERTIFICATE_INVALID.word());
             case "BackedUp" ->
                 condition.status().equals("False") && !condition.reason().equals(Reason.NO_BACKUP.word());
+            case "Archiving" ->
+                condition.status().equals("False") && !condition.reason().equals(Reason.CHANGE_LOG_STARTING.word());
             default -> false;
         };
         return bad && !condition.reason().equals(Reason.ASLEEP.word()) ? News.Tone.WARNING : News.Tone.NORMAL;

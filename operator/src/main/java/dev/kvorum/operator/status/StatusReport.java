@@ -81,7 +81,9 @@ public final class StatusReport {
                 endpoints(),
                 conditions.all(),
                 Journal.next(seen.status(), conditions.all(), outcome.deeds(), now),
-                backups.status(),
+                backups.status() == null
+                        ? null
+                        : backups.status().with(plan.delayedStop().orElse(null)),
                 buckets);
     }
 

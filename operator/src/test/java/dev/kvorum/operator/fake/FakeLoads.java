@@ -1,14 +1,18 @@
 package dev.kvorum.operator.fake;
 
+import dev.kvorum.keys.backup.Times;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Origin;
 import dev.kvorum.operator.node.KeysReport;
 import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.LoadReport;
+import dev.kvorum.operator.node.NodeAdminException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +28,21 @@ public final class FakeLoads {
     /** The names of the buckets in any backup. */
     public List<String> buckets = List.of("default");
 
+    /** The recovery points after the newest backup, each with the names of its buckets. */
+    public final NavigableMap<Instant, List<String>> points = new TreeMap<>();
+
+    /** False for nodes of release 0.3.0. */
+    public boolean knowsPoints = true;
+
     public LoadReport.@Nullable Cause failure;
 
     private final Map<String, LoadReport> reports = new LinkedHashMap<>();
     private final Map<String, BootstrapDocument> documents = new TreeMap<>();
 
     void take(String node, LoadOrder order) {
+        if (!knowsPoints && order instanceof LoadOrder.Search search && search.at() != null) {
+            throw new NodeAdminException("at is unknown", 400);
+        }
         orders.add(order);
         reports.put(
                 node,
@@ -43,13 +56,28 @@ public final class FakeLoads {
     }
 
     private LoadReport found(LoadOrder.Search search) {
-        String id = search.backup().equals("latest") ? latest : search.backup();
+        String at = search.at();
+        if (at != null || ("latest".equals(search.backup()) && search.before() == null && !points.isEmpty())) {
+            return foundPoint(search.name(), at == null || at.equals("latest") ? Instant.MAX : Instant.parse(at));
+        }
+        String id = "latest".equals(search.backup()) ? latest : search.backup();
         if (id != null) {
-            return new LoadReport(search.name(), "found", new Origin(List.of("former"), id, buckets, 0), 0, 0, null);
+            var origin = new Origin(List.of("former"), id, buckets, 0, null);
+            return new LoadReport(search.name(), "found", origin, 0, 0, null);
         }
         return search.ifNone().equals("empty")
                 ? new LoadReport(search.name(), "none", null, 0, 0, null)
                 : new LoadReport(search.name(), "searching", null, 0, 0, new LoadReport.Cause("no_backup", "none"));
+    }
+
+    private LoadReport foundPoint(String name, Instant at) {
+        var point = points.floorEntry(at);
+        if (point == null || latest == null) {
+            var cause = new LoadReport.Cause("no_point", "the nearest point is " + points.ceilingKey(at));
+            return new LoadReport(name, "searching", null, 0, 0, cause);
+        }
+        var origin = new Origin(List.of("former"), latest, point.getValue(), 0, Times.format(point.getKey()));
+        return new LoadReport(name, "found", origin, 0, 0, null);
     }
 
     /** Ends the loads of so many nodes, each at this time of its own clock. */

@@ -64,6 +64,8 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     /** What each node reports as its large single shards; null for nodes of release 0.3.0. */
     public @Nullable Map<String, Long> largeShards;
 
+    public final FakeLog log = new FakeLog();
+
     /** What each node has coordinated as a home, by its id and the shard. */
     public final Map<String, Map<String, Long>> homeRequests = new HashMap<>();
 
@@ -196,7 +198,8 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 keys.featureLevel(),
                 keys.report(door.host()),
                 loads.report(volume.id, keys.report(door.host())),
-                largeShards);
+                largeShards,
+                document == null ? null : log.report());
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.KVRestore;
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.status.Condition;
+import dev.kvorum.crds.status.ContinuousStatus;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.act.Actor;
 import dev.kvorum.operator.act.Announcer;
@@ -228,6 +229,10 @@ public final class Ground {
 
     public KVClusterStatus status() {
         return cluster().getStatus();
+    }
+
+    public ContinuousStatus continuous() {
+        return Objects.requireNonNull(Objects.requireNonNull(status().backup()).continuous());
     }
 
     public Condition condition(ConditionType type) {
@@ -498,6 +503,7 @@ public final class Ground {
         OperatorSettings settings = FakeSettings.of(Duration.ZERO, Duration.ofSeconds(10), standardImage);
         load = new LoadPoller(nodes);
         sampledMs = 0;
+        nodes.log.clock = () -> now;
         meters.clear();
         var sessions = new Sessions();
         var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.fake.FakeSettings;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.ChangeLogReport;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.node.MemberReport;
 import dev.kvorum.operator.node.NodeAdmin;
@@ -74,6 +75,25 @@ class NodePollerTest {
         await().until(() -> node.asked.get() >= 20);
 
         assertThat(woken).hasSize(1);
+    }
+
+    @Test
+    void aNewRecoveryPointIsKeptButWakesNobodyUntilItIsOverdueOrUnsettled() {
+        node.state = State.READY;
+        node.changeLog = new ChangeLogReport("archiving", 5_000, "first", 10L, "from", 0, null, true);
+        await().until(() -> answer(HERE).heard().isPresent() && woken.size() == 1);
+
+        node.changeLog = new ChangeLogReport("archiving", 5_000, "second", 20L, "from", 0, null, true);
+        await().until(() -> 
+                Objects.equals(answer(HERE).heard().orElseThrow().changeLog(), node.changeLog));
+        int asked = node.asked.get();
+        await().until(() -> node.asked.get() > asked + 1);
+        assertThat(woken).hasSize(1);
+
+        node.changeLog = new ChangeLogReport("archiving", 5_000, "second", 20L, "from", 0, null, false);
+        await().until(() -> woken.size() == 2);
+        node.changeLog = new ChangeLogReport("archiving", 5_000, "second", 120_001L, "from", 0, null, false);
+        await().until(() -> woken.size() == 3);
     }
 
     @Test
@@ -186,6 +206,7 @@ class NodePollerTest {
         private volatile boolean isMoving;
         private volatile int others;
         private volatile long epoch;
+        private volatile @Nullable ChangeLogReport changeLog;
         private final AtomicInteger askedForMembers = new AtomicInteger();
         private final AtomicInteger askedForProgress = new AtomicInteger();
 
@@ -234,7 +255,8 @@ class NodePollerTest {
                     0,
                     null,
                     null,
-                    null);
+                    null,
+                    changeLog);
         }
 
         @Override

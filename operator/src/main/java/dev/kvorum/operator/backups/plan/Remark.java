@@ -59,7 +59,7 @@ public record Remark(Reason reason, String message) {
         return CODES.contains(reason);
     }
 
-    private static Reason reason(String code, Reason otherwise) {
+    static Reason reason(String code, Reason otherwise) {
         return CODES.stream()
                 .filter(known -> known.name().equalsIgnoreCase(code))
                 .findAny()

@@ -5,6 +5,7 @@ import dev.kvorum.crds.backup.Backup;
 import dev.kvorum.crds.backup.JobStatus;
 import dev.kvorum.crds.backup.KVBackupSpec;
 import dev.kvorum.crds.status.BackupStatus;
+import dev.kvorum.crds.status.ContinuousStatus;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.jobs.JobOrder;
@@ -31,7 +32,7 @@ public final class Timetable {
     private static final String SCHEDULED = "kvorum.dev/scheduled";
     private static final int KEPT = 5;
     private static final Duration SOON = Duration.ofSeconds(30);
-    private static final BackupStatus NEW = new BackupStatus(null, null, null, null, null, null, null);
+    private static final BackupStatus NEW = new BackupStatus(null, null, null, null, null, null, null, null, null);
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("uuuuMMdd-HHmm", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -127,7 +128,7 @@ public final class Timetable {
     }
 
     /** The next {@code status.backup}, once these have been asked for. What no leader has reported stays as it was. */
-    public BackupStatus status(Set<Asked> asked) {
+    public BackupStatus status(Set<Asked> asked, @Nullable ContinuousStatus continuous) {
         Optional<JobReport> completed = jobs.report().map(JobsReport::lastCompleted);
         String began = completed.map(job -> job.began().toString()).orElse(former.lastCompleted());
         // A KVBackup that has yet to begin serves all times up to now.
@@ -144,7 +145,9 @@ public final class Timetable {
                         .orElse(former.lastRehearsed()),
                 rehearsalFailure(),
                 isServed ? now.toString() : former.scheduledUntil(),
-                asked.contains(Asked.REHEARSAL) ? now.toString() : former.rehearsalsUntil());
+                asked.contains(Asked.REHEARSAL) ? now.toString() : former.rehearsalsUntil(),
+                continuous,
+                null);
     }
 
     private @Nullable String rehearsalFailure() {

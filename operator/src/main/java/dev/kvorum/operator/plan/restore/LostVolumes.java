@@ -1,9 +1,11 @@
 package dev.kvorum.operator.plan.restore;
 
 import dev.kvorum.crds.status.BackupStatus;
+import dev.kvorum.crds.status.ContinuousStatus;
 import dev.kvorum.crds.status.KVClusterStatus;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,8 +43,22 @@ public record LostVolumes(Observed seen, List<String> pods) {
         return "delete the KVCluster and its nodes' PVCs, and apply it again"
                 + Optional.ofNullable(seen.status())
                         .map(KVClusterStatus::backup)
-                        .map(BackupStatus::lastCompletedId)
-                        .map(id -> " with spec.restore.backup: " + id + ", its last completed backup")
+                        .flatMap(status -> newestPoint(status).or(() -> lastBackup(status)))
                         .orElse(". No backup of it is known, so it starts empty unless spec.restore finds one");
+    }
+
+    /** The status lags behind the store, so its time would lose writes that {@code latest} restores. */
+    private static Optional<String> newestPoint(BackupStatus status) {
+        String backup = status.lastCompleted();
+        return Optional.ofNullable(status.continuous())
+                .map(ContinuousStatus::newestPoint)
+                .filter(point -> backup == null || Instant.parse(point).isAfter(Instant.parse(backup)))
+                .map(point -> " with spec.restore.backup: latest, which restores its newest recovery point, " + point
+                        + " or later");
+    }
+
+    private static Optional<String> lastBackup(BackupStatus status) {
+        return Optional.ofNullable(status.lastCompletedId())
+                .map(id -> " with spec.restore.backup: " + id + ", its last completed backup");
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.operator.plan.restore;
 
 import dev.kvorum.crds.backup.Restore;
+import dev.kvorum.keys.backup.Times;
 import dev.kvorum.operator.desired.Stamp;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Origin;
@@ -10,11 +11,13 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.spec.Founding;
+import dev.kvorum.operator.plan.spec.RestoreTimes;
 import dev.kvorum.operator.plan.spec.UserRedis;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import dev.kvorum.operator.plan.store.Stores;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,12 +84,19 @@ public final class Restoring {
     public Step holdup() {
         return obstacle()
                 .or(this::failure)
-                .orElseGet(() -> waiting(origin().map(this::progress).orElse("looking for the backup in the store")));
+                .orElseGet(() -> waiting(origin().map(this::progress).orElseGet(this::searching)));
+    }
+
+    private String searching() {
+        return new RestoreTimes(wish)
+                .at()
+                .map(time -> "looking for the last recovery point up to " + time + " in the store")
+                .orElse("looking for the backup in the store");
     }
 
     private String progress(Origin origin) {
         int percent = current().mapToInt(LoadReport::percent).sum() / pods.size();
-        return "the nodes are loading backup " + origin.backup() + ": " + percent + " %";
+        return "the nodes are loading " + origin.description() + ": " + percent + " %";
     }
 
     private Optional<Step> obstacle() {
@@ -116,8 +126,18 @@ public final class Restoring {
     private LoadOrder order() {
         return origin().map(this::from)
                 .<LoadOrder>map(document -> new LoadOrder.Load(searchName + "/" + Stamp.hash(document), document))
-                .orElseGet(() ->
-                        new LoadOrder.Search(searchName, wish.backup(), wish.before(), Founding.word(wish.ifNone())));
+                .orElseGet(this::search);
+    }
+
+    private LoadOrder search() {
+        var times = new RestoreTimes(wish);
+        String ifNone = Founding.word(wish.ifNone());
+        if (wish.at() != null) {
+            String at = times.at().map(Times::format).orElse(Restore.LATEST);
+            return new LoadOrder.Search(searchName, null, null, at, ifNone);
+        }
+        String before = times.before().map(Instant::toString).orElse(null);
+        return new LoadOrder.Search(searchName, wish.backup(), before, null, ifNone);
     }
 
     /** No spec lists the Redis buckets of KVUsers, and the KVUsers may be applied only after the restore. */

@@ -7,6 +7,7 @@ import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.store.PointWait;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -40,7 +41,15 @@ public final class Sleep {
     /** Whether the cluster is to have no pods. A paused one stays as it is. */
     public static boolean isOn(Observed seen) {
         boolean hasBegun = seen.statefulSets().anyMatch(set -> noted(set).isPresent());
-        return seen.spec().paused() ? hasBegun : seen.spec().asleep() && (hasBegun || !wouldLoseVolume(seen));
+        return seen.spec().paused()
+                ? hasBegun
+                : seen.spec().asleep()
+                        && (hasBegun || !(wouldLoseVolume(seen) || new PointWait(seen).delaysSleep()));
+    }
+
+    /** Whether the sleep begins as soon as the change log has a last recovery point. */
+    public static boolean isImminent(Observed seen) {
+        return seen.spec().asleep() && !seen.spec().paused() && !isOn(seen) && !wouldLoseVolume(seen);
     }
 
     /** A claim that was deleted by mistake lasts only as long as its pod. */
@@ -94,6 +103,11 @@ public final class Sleep {
     public static Stream<Finding> findings(Observed seen, List<Finding> awake) {
         if (isOn(seen)) {
             return Stream.concat(state(seen), awake.stream().filter(finding -> TOLD_ASLEEP.contains(finding.reason())));
+        }
+        if (isImminent(seen)) {
+            String wait = "waiting up to 30 s for a last recovery point before the nodes stop";
+            return Stream.concat(
+                    Stream.of(new Finding(ConditionType.PROGRESSING, Reason.FALLING_ASLEEP, wait)), awake.stream());
         }
         String why = "spec.asleep is postponed, because stopping a pod whose PVC was deleted would remove its volume";
         return seen.spec().asleep() && !seen.spec().paused()

@@ -28,6 +28,9 @@ final class SpecCheck {
                 broken.add("spec.pod.affinity is invalid; write it as in a pod");
             }
         }
+        if (spec.restore() != null && broken.stream().noneMatch(rule -> rule.startsWith("spec.restore."))) {
+            new RestoreTimes(spec.restore()).broken().forEach(broken::add);
+        }
         return broken;
     }
 }

@@ -29,6 +29,8 @@ public enum ConditionType {
     SECURE("Secure"),
     /** The last backup has completed, and none is overdue. It has no effect on {@link #READY}. */
     BACKED_UP("BackedUp"),
+    /** The change log has a recent recovery point. It has no effect on {@link #READY}. */
+    ARCHIVING("Archiving"),
     /** The prefix holds backups that are not of this cluster's past. It has no effect on {@link #READY}. */
     BACKUP_PREFIX_SHARED("BackupPrefixShared"),
     /** The cluster was bootstrapped from the backup of {@code spec.restore}. It has no effect on {@link #READY}. */

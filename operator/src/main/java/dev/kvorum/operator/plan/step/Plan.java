@@ -1,5 +1,6 @@
 package dev.kvorum.operator.plan.step;
 
+import dev.kvorum.crds.status.DelayedStop;
 import dev.kvorum.operator.desired.Topology;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.time.Duration;
@@ -16,13 +17,15 @@ import java.util.stream.Stream;
  *     and those that have yet to leave
  * @param clusterId id of the cluster, once some node holds its data
  * @param lookAgain time until the next pass, unless an event triggers one earlier
+ * @param delayedStop what the status is to note about a wait for a recovery point
  */
 public record Plan(
         List<Step> steps,
         List<Finding> remarks,
         Topology running,
         Optional<String> clusterId,
-        Optional<Duration> lookAgain) {
+        Optional<Duration> lookAgain,
+        Optional<DelayedStop> delayedStop) {
 
     public Plan {
         steps = List.copyOf(steps);

@@ -95,11 +95,11 @@ public enum Reason {
     GROWTH_ASKED("The operator requested a volume expansion."),
     STATEFUL_SET_REMADE("A StatefulSet was deleted without its pods, to be recreated for PVCs of another size."),
     AWAKE("spec.asleep is not set."),
-    FALLING_ASLEEP("spec.asleep is true, and pods are still stopping."),
+    FALLING_ASLEEP("spec.asleep is true, and pods are still stopping, or wait for a last recovery point."),
     ASLEEP("spec.asleep has stopped all nodes. The volumes are kept."),
     CLOSED("All nodes require TLS and authentication from clients, and the cluster's key from peers."),
     CERTIFICATE_INVALID("A Secret in spec.security is missing or invalid. The nodes keep their current certificates."),
-    NODES_TOO_OLD("A node's image or pod is too old for TLS or backups."),
+    NODES_TOO_OLD("A node's image or pod is too old for TLS, backups or continuous backup."),
     ANONYMOUS_ALLOWED("Clients without credentials may read and write."),
     PLAIN_ALLOWED("Clients may connect without TLS."),
     PEERS_PLAIN("Nodes still accept peers without the cluster's key."),
@@ -115,9 +115,16 @@ public enum Reason {
     BACKUP_OLD("Two scheduled times have passed since the last completed backup started."),
     NO_BACKUP("No backup has completed yet, or the requested one is not in the store."),
     REHEARSAL_FAILED("A restore test (rehearsal) failed, and no backup has completed since."),
+    POINTS_CURRENT("The change log has a recent recovery point."),
+    GAP_CLOSED("The change log has recent recovery points again. Times within its gap cannot be restored."),
+    CHANGE_LOG_STARTING("The change log has no recovery point until its first backup has completed."),
+    CHANGE_LOG_GAP("The change log has lost changes. Recovery points resume after a backup that starts by itself."),
+    POINT_OLD("The newest recovery point is older than two minutes and three intervals."),
+    SHARD_UNAVAILABLE("There is no new recovery point, because a shard is unavailable."),
+    REPLICAS_MISSING("There is no new recovery point, because too many replicas of a shard are down."),
     FOREIGN_BACKUPS("Another cluster has written backups to the same prefix."),
     OWN_BACKUPS_ONLY("The prefix holds only backups of this cluster, and earlier ones of its ancestors."),
-    BACKUP_LOADED("The cluster was bootstrapped from the backup in the message."),
+    BACKUP_LOADED("The cluster was bootstrapped from the backup or the recovery point in the message."),
     RESTORE_SKIPPED("spec.restore has loaded nothing, because the cluster existed or the store had no backup."),
     SCHEDULE_INVALID("A schedule in spec.backup is invalid, or never fires."),
     KIND_MISSING("The KVBackup CRD is not installed, or the operator may not list and watch it."),
@@ -190,6 +197,11 @@ public enum Reason {
                     RING_CHANGE_UNAVAILABLE -> true;
             default -> false;
         };
+    }
+
+    /** Whether the condition {@code Archiving} is True with this reason. */
+    public boolean isArchiving() {
+        return this == POINTS_CURRENT || this == GAP_CLOSED;
     }
 
     /** The explanation of this reason for the reference page in the docs. */

@@ -1,10 +1,12 @@
 package dev.kvorum.operator.plan.store;
 
 import dev.kvorum.crds.backup.Backup;
+import dev.kvorum.crds.backup.Continuous;
 import dev.kvorum.crds.backup.Store;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.keys.Pem;
 import dev.kvorum.keys.backup.AccessKey;
+import dev.kvorum.keys.backup.BackupFiles;
 import dev.kvorum.keys.backup.BackupSettings;
 import dev.kvorum.keys.backup.EncryptionKey;
 import dev.kvorum.keys.backup.Place;
@@ -33,7 +35,15 @@ record StoreSecrets(Observed seen) {
     private static final int MAX_TEXT_BYTES = 16 << 10;
     private static final int MAX_KEYS = 256;
 
-    BackupSettings settings(Backup backup) {
+    BackupFiles files(Backup backup) {
+        BackupFiles files = BackupFiles.of(settings(backup), null);
+        Continuous log = backup.continuous();
+        return log == null
+                ? files
+                : files.continuous(millis(log.interval()), log.keep() == null ? null : millis(log.keep()));
+    }
+
+    private BackupSettings settings(Backup backup) {
         var rate = new Quantity(String.valueOf(backup.bytesPerSecondPerNode().getValue()));
         return new BackupSettings(
                 settings(backup.store()),

@@ -45,7 +45,7 @@ public final class Stores {
                 .orElseGet(TreeMap::new);
         var secrets = new StoreSecrets(seen);
         Optional.ofNullable(seen.spec().backup())
-                .ifPresent(backup -> add(BACKUP, backup.store(), () -> BackupFiles.of(secrets.settings(backup), null)));
+                .ifPresent(backup -> add(BACKUP, backup.store(), () -> secrets.files(backup)));
         restoreStore().ifPresent(store -> add(RESTORE, store, () -> BackupFiles.of(null, secrets.settings(store))));
     }
 

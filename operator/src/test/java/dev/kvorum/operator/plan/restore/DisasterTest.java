@@ -56,6 +56,25 @@ class DisasterTest {
     }
 
     @Test
+    void withAChangeLogTheStatusLeadsToTheNewestPoint() {
+        ground.api.install(KVBackup.class);
+        ground.api.install(KVRestore.class);
+        ground.apply(BACKUP.replace("{schedule", "{continuous: {}, schedule"));
+        ground.jobs.become("completed", null);
+        ground.nodes.log.archive();
+        String point = ground.runAfter(Duration.ofMinutes(5)).continuous().newestPoint();
+
+        ground.api.deleteAll(PersistentVolumeClaim.class);
+        ground.stopPods();
+        ground.runAfter(Duration.ofMinutes(5));
+
+        assertThat(ground.message(ConditionType.DEGRADED))
+                .contains("spec.restore.backup: latest", point + " or later")
+                .doesNotContain("job-1");
+        assertThat(ground.condition(ConditionType.ARCHIVING).status()).isEqualTo("False");
+    }
+
+    @Test
     void aRestoreThatComesTooLatePointsToKvRestore() {
         ground.change(BACKUP + "\nrestore: {backup: latest}");
 

@@ -3,6 +3,7 @@ package dev.kvorum.operator.plan.restore;
 import static dev.kvorum.operator.plan.step.ConditionType.DEGRADED;
 import static dev.kvorum.operator.plan.step.ConditionType.PROGRESSING;
 import static dev.kvorum.operator.plan.step.ConditionType.READY;
+import static dev.kvorum.operator.plan.step.ConditionType.RESTORED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.FakeKeys;
@@ -10,15 +11,24 @@ import dev.kvorum.operator.fake.FakeLoads;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.LoadReport;
+import dev.kvorum.operator.plan.spec.UserRedis;
 import dev.kvorum.operator.plan.step.ConditionType;
+import io.fabric8.kubernetes.client.utils.Serialization;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RestoringTest {
 
     private static final String OLDER = "20270105T080000Z-0001";
     private static final String NEWER = "20270105T090000Z-0002";
     private static final String STORE = "store: {s3: {bucket: backups, region: eu, workloadIdentity: true}}";
+    private static final String USERS_REDIS = UserRedis.nameFor("default.shop");
 
     private final Ground ground = Ground.ofThree();
     private final FakeLoads loads = ground.nodes.loads;
@@ -102,6 +112,91 @@ class RestoringTest {
         restore(STORE + ", backup: " + NEWER);
         assertFounded(OLDER + " at 1");
         assertThat(loads.orders).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2027-01-05T09:10:07Z", "2027-01-05 10:10:07 Europe/Berlin", "1799140207000"})
+    void aTimeRestoresTheLastPointUpToItWithTheBucketsOfThatPoint(String at) {
+        recordPoints();
+        restore(STORE + ", at: " + at);
+        assertThat(loads.orders.getFirst())
+                .extracting("backup", "before", "at")
+                .containsExactly(null, null, "2027-01-05T09:10:07.000Z");
+        assertWaits(PROGRESSING, "Restoring", "loading the recovery point 2027-01-05T09:10:05.000Z (backup " + NEWER);
+
+        loads.finish(1, 1, 1);
+        assertFounded(NEWER + " at 1");
+        ground.assertCondition(RESTORED, "BackupLoaded", "from the recovery point 2027-01-05T09:10:05.000Z");
+        assertThat(ground.nodes.accepted().values())
+                .allSatisfy(document -> assertThat(document.buckets())
+                        .extracting("name")
+                        .containsExactly("default", USERS_REDIS));
+
+        restore(STORE + ", at: 2027-01-05T09:10:00Z");
+        ground.assertCondition(RESTORED, "RestoreSkipped", "existed already");
+        restore(STORE + ", at: yesterday");
+        ground.assertCondition(DEGRADED, "InvalidSpec", "spec.restore.at \"yesterday\" is not a time");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"backup: latest", "at: latest"})
+    void latestIncludesTheChangeLog(String choice) {
+        recordPoints();
+        restore(STORE + ", " + choice);
+        loads.finish(1, 1, 1);
+        assertFounded(NEWER + " at 1");
+        ground.assertCondition(RESTORED, "BackupLoaded", "recovery point 2027-01-05T09:10:10.000Z");
+    }
+
+    @Test
+    void aTimeWithoutAPointIsRefusedWithTheNearestUntilTheSpecNamesAnother() {
+        recordPoints();
+        restore(STORE + ", at: 2027-01-05 08:00 UTC");
+        assertWaits(DEGRADED, "RestoreRefused", "no_point: the nearest point is 2027-01-05T09:10:05Z");
+
+        restore(STORE + ", at: 2027-01-05T09:10:05Z");
+        loads.finish(1, 1, 1);
+        assertFounded(NEWER + " at 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            at: 2027-01-05 09:00:00              | spec.restore.at needs a time of day and a time zone
+            at: Tue Jan 5 09:00:00 2027          | has no time zone; write 2027-01-05T09:00:00Z
+            at: 10 minutes ago                   | is relative
+            before: 2027-01-05 09:00 IST         | spec.restore.before "2027-01-05 09:00 IST" has a zone with several
+            before: 2027-02-30T09:00:00Z         | does not exist
+            at: 1799140207, before: 1799140207   | keep only one of them
+            """)
+    void anUnclearTimeStartsNothing(String fields, String message) {
+        restore(STORE + ", ifNone: Empty, " + fields);
+        assertWaits(DEGRADED, "InvalidSpec", message);
+        assertThat(loads.orders).isEmpty();
+    }
+
+    @Test
+    void olderNodesGetNoFieldAndNoSpellingThatTheyWouldRefuse() {
+        recordPoints();
+        restore(STORE + ", before: 2027-01-05 10:30 +01");
+        assertThat(Serialization.asJson(loads.orders))
+                .contains("\"before\":\"2027-01-05T09:30:00Z\"", "origin")
+                .doesNotContain("\"at\"", "point");
+    }
+
+    @Test
+    void nodesThatKnowNoTimeAreNamedAsTheCause() {
+        loads.knowsPoints = false;
+        ground.change("restore: {" + STORE + ", at: 1799140207, ifNone: Empty}");
+        IntStream.range(0, 10).forEach(_ -> ground.runOnce());
+
+        ground.assertCondition(DEGRADED, "RestoreRefused", "spec.restore.at needs nodes of 0.4.0");
+        assertThat(ground.nodes.accepted()).isEmpty();
+    }
+
+    private void recordPoints() {
+        loads.latest = NEWER;
+        loads.points.put(Instant.parse("2027-01-05T09:10:05Z"), List.of("default", USERS_REDIS));
+        loads.points.put(Instant.parse("2027-01-05T09:10:10Z"), List.of("default"));
     }
 
     private void restore(String fields) {

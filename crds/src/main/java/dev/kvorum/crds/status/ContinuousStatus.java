@@ -1,0 +1,22 @@
+package dev.kvorum.crds.status;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Size;
+import org.jspecify.annotations.Nullable;
+
+/** To which times the change log can restore a cluster. Times are in RFC 3339 format. */
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record ContinuousStatus(
+        @JsonPropertyDescription("The newest recovery point. While Archiving is True, it is refreshed once a minute.")
+        @Size(max = 40)
+        @Nullable
+        String newestPoint,
+
+        @JsonPropertyDescription("The start of the unbroken range of recovery points that ends at newestPoint.")
+        @Size(max = 40)
+        @Nullable
+        String restorableFrom,
+
+        @JsonPropertyDescription("How many gaps the change log has had.") @Nullable
+        Long gaps) {}
