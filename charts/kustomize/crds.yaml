@@ -214,6 +214,10 @@ spec:
       name: "Version"
       priority: 0
       type: "string"
+    - jsonPath: ".status.backup.continuous.newestPoint"
+      name: "Recovery-Point"
+      priority: 1
+      type: "date"
     - jsonPath: ".metadata.creationTimestamp"
       name: "Age"
       priority: 0
@@ -349,6 +353,30 @@ spec:
                         \ bytes with Ki, Mi or Gi, such as 50Mi"
                       rule: "type(self) == int ? self >= 1 && self <= 2147483647 :\
                         \ self.matches('^[1-9][0-9]{0,8}(Ki|Mi|Gi)?$')"
+                  continuous:
+                    description: "Also writes a change log to the store, for point-in-time\
+                      \ recovery. {} switches it on with the defaults. No node restarts."
+                    properties:
+                      interval:
+                        default: "5s"
+                        description: "Time between two recovery points, from 1s to\
+                          \ 10m."
+                        maxLength: 8
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "spec.backup.continuous.interval is not valid;\
+                            \ use 1s to 600s, or 1m to 10m"
+                          rule: "self.matches('^(([1-9][0-9]?|[1-5][0-9][0-9]|600)s|([1-9]|10)m)$')"
+                      keep:
+                        description: "How long the change log is kept. By default\
+                          \ and at most, as long as its backups."
+                        maxLength: 8
+                        type: "string"
+                        x-kubernetes-validations:
+                        - message: "spec.backup.continuous.keep is not a duration;\
+                            \ use a number with s, m, h or d, such as 14d"
+                          rule: "self.matches('^[1-9][0-9]{0,4}[smhd]$')"
+                    type: "object"
                   fullEvery:
                     default: "24h"
                     description: "A backup is full if the last full one is older than\
@@ -1684,19 +1712,42 @@ spec:
                 description: "The backup to bootstrap a new cluster from, for disaster\
                   \ recovery. Ignored afterwards."
                 properties:
+                  at:
+                    description: "Restores the last recovery point up to this time,\
+                      \ such as 2027-01-05T09:00:00Z or 2027-01-05 10:00 Europe/Berlin.\
+                      \ Needs the change log of backup.continuous."
+                    maxLength: 128
+                    x-kubernetes-validations:
+                    - message: "spec.restore.at needs a time of day and a time zone,\
+                        \ such as 2027-01-05T09:00:00Z for UTC, 2027-01-05 10:00 +01:00\
+                        \ or 2027-01-05 10:00 Europe/Berlin"
+                      rule: "type(self) == int || !self.matches('^[0-9]+-[-0-9]+([T\
+                        \ ][0-9:.]+)?$')"
+                    x-kubernetes-int-or-string: true
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
                   backup:
                     default: "latest"
                     description: "A backup ID, or latest for the newest completed\
-                      \ backup."
+                      \ backup with the change log that follows it."
                     maxLength: 64
                     pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
                     type: "string"
                   before:
-                    description: "With latest, considers only backups that started\
-                      \ before this time, such as 2027-01-05T09:00:00Z."
-                    maxLength: 20
-                    pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
-                    type: "string"
+                    description: "With latest, restores the newest backup that started\
+                      \ before this time, without the change log. Written like at."
+                    maxLength: 128
+                    x-kubernetes-validations:
+                    - message: "spec.restore.before needs a time of day and a time\
+                        \ zone, such as 2027-01-05T09:00:00Z for UTC, 2027-01-05 10:00\
+                        \ +01:00 or 2027-01-05 10:00 Europe/Berlin"
+                      rule: "type(self) == int || !self.matches('^[0-9]+-[-0-9]+([T\
+                        \ ][0-9:.]+)?$')"
+                    x-kubernetes-int-or-string: true
+                    anyOf:
+                    - type: "integer"
+                    - type: "string"
                   ifNone:
                     default: "Fail"
                     description: "What to do if the store has no backup. Fail does\
@@ -1794,6 +1845,9 @@ spec:
                 - message: "before cannot be combined with a backup ID; remove one\
                     \ of them"
                   rule: "!has(self.before) || self.backup == 'latest'"
+                - message: "at cannot be combined with a backup ID or before; keep\
+                    \ only one of them"
+                  rule: "!has(self.at) || (self.backup == 'latest' && !has(self.before))"
               rolling:
                 default:
                   maxUnavailable: 1
@@ -2455,6 +2509,38 @@ spec:
               backup:
                 description: "Backups and rehearsals, if spec.backup is set."
                 properties:
+                  continuous:
+                    description: "The recovery points of backup.continuous."
+                    properties:
+                      gaps:
+                        description: "How many gaps the change log has had."
+                        type: "integer"
+                      newestPoint:
+                        description: "The newest recovery point. While Archiving is\
+                          \ True, it is refreshed once a minute."
+                        maxLength: 40
+                        type: "string"
+                      restorableFrom:
+                        description: "The start of the unbroken range of recovery\
+                          \ points that ends at newestPoint."
+                        maxLength: 40
+                        type: "string"
+                    type: "object"
+                  delayedStop:
+                    description: "The last restart, removal or sleep that waited for\
+                      \ a recovery point."
+                    properties:
+                      since:
+                        description: "When the wait began. It ends after 30 s at the\
+                          \ latest."
+                        maxLength: 40
+                        type: "string"
+                      target:
+                        description: "The UID of the pod that is to stop, or sleep\
+                          \ for all pods."
+                        maxLength: 128
+                        type: "string"
+                    type: "object"
                   lastCompleted:
                     description: "When the newest completed backup started."
                     maxLength: 40

@@ -34,6 +34,44 @@ groups:
     annotations:
       summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: a backup failed its restore test (rehearsal)'
       runbook_url: RUNBOOKS/KvorumRehearsalFailed.md
+  # The operator knows the interval, and keeps Archiving true for three of them.
+  - alert: KvorumRecoveryPointOld
+    expr: |-
+      min by (namespace, cluster) (kvorum_change_log_point_age_seconds > 0 and kvorum_change_log_enabled == 1) > 120
+      unless on (namespace, cluster) kvorum_cluster_condition{condition="Archiving"} == 1
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: the newest recovery point is {{ $value | humanizeDuration }} old'
+      runbook_url: RUNBOOKS/KvorumRecoveryPointOld.md
+  - alert: KvorumNotArchiving
+    expr: |-
+      kvorum_cluster_condition{condition="Archiving"} == 0
+      unless on (namespace, cluster) kvorum_cluster_condition{condition="Asleep"} == 1
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }} has had no current recovery point for half an hour'
+      runbook_url: RUNBOOKS/KvorumNotArchiving.md
+  # Each node reports the cluster's count, so increase() would take a node's restart for a gap.
+  - alert: KvorumChangeLogGap
+    expr: |-
+      max by (namespace, cluster) (kvorum_change_log_gaps_total)
+      > max by (namespace, cluster) (max_over_time(kvorum_change_log_gaps_total[30m] offset 30m))
+      unless on (namespace, cluster) max_over_time(kvorum_cluster_condition{condition="Asleep"}[1h]) == 1
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ $labels.namespace }}/{{ $labels.cluster }}: the change log has a gap, whose times cannot be restored'
+      runbook_url: RUNBOOKS/KvorumChangeLogGap.md
+  - alert: KvorumChangeLogBacklog
+    expr: |-
+      kvorum_change_log_backlog_bytes / (kvorum_change_log_backlog_limit_bytes > 0) > 0.5
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: '{{ $labels.namespace }}/{{ $labels.pod }}: the change log that waits for the backup store has {{ $value | humanizePercentage }} of its limit'
+      runbook_url: RUNBOOKS/KvorumChangeLogBacklog.md
   - alert: KvorumNotReady
     expr: |-
       kvorum_cluster_condition{condition="Ready"} == 0
@@ -193,8 +231,12 @@ groups:
     annotations:
       summary: 'reconciling a KVCluster keeps failing'
       runbook_url: RUNBOOKS/KvorumPassesFail.md
+  # The status of a cluster with continuous backup follows its newest recovery point, at most twice a minute.
   - alert: KvorumOperatorRestless
-    expr: rate(kvorum_operator_writes_total[30m]) > 0.1 unless on () kvorum_cluster_remaining_moves > 0
+    expr: |-
+      rate(kvorum_operator_writes_total[30m])
+      > 0.1 + scalar(count(kvorum_cluster_condition{condition="Archiving"}) or vector(0)) / 30
+      unless on () kvorum_cluster_remaining_moves > 0
     for: 1h
     labels: {severity: warning}
     annotations:

@@ -543,6 +543,117 @@ tests:
   - alertname: KvorumBackupOld
     eval_time: 30m
     exp_alerts: []
+- name: KvorumRecoveryPointOld fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_change_log_point_age_seconds{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '0+60x60'}
+  - {series: 'kvorum_change_log_enabled{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '1x60'}
+  - {series: 'kvorum_change_log_point_age_seconds{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '0x60'}
+  - {series: 'kvorum_change_log_enabled{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '1x60'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="demo", condition="Archiving"}', values: '1x2 0x58'}
+  alert_rule_test:
+  - alertname: KvorumRecoveryPointOld
+    eval_time: 5m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
+      exp_annotations:
+        summary: 'shop/demo: the newest recovery point is 5m 0s old'
+        runbook_url: RUNBOOKS/KvorumRecoveryPointOld.md
+- name: KvorumRecoveryPointOld is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_change_log_point_age_seconds{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '61x60'}
+  - {series: 'kvorum_change_log_enabled{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '1x60'}
+  - {series: 'kvorum_change_log_point_age_seconds{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '0+60x60'}
+  - {series: 'kvorum_change_log_enabled{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '1x60'}
+  - {series: 'kvorum_change_log_point_age_seconds{namespace="shop", cluster="off", pod="demo-zone-a-0"}', values: '0+60x60'}
+  - {series: 'kvorum_change_log_enabled{namespace="shop", cluster="off", pod="demo-zone-a-0"}', values: '0x60'}
+  - {series: 'kvorum_change_log_point_age_seconds{namespace="shop", cluster="seldom", pod="demo-zone-a-0"}', values: '500x60'}
+  - {series: 'kvorum_change_log_enabled{namespace="shop", cluster="seldom", pod="demo-zone-a-0"}', values: '1x60'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="seldom", condition="Archiving"}', values: '1x60'}
+  alert_rule_test:
+  - alertname: KvorumRecoveryPointOld
+    eval_time: 30m
+    exp_alerts: []
+- name: KvorumNotArchiving fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="demo", condition="Archiving"}', values: '0x60'}
+  alert_rule_test:
+  - alertname: KvorumNotArchiving
+    eval_time: 31m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'demo', condition: 'Archiving', severity: 'warning'}
+      exp_annotations:
+        summary: 'shop/demo has had no current recovery point for half an hour'
+        runbook_url: RUNBOOKS/KvorumNotArchiving.md
+- name: KvorumNotArchiving is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="demo", condition="Archiving"}', values: '0x20 1x40'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="asleep", condition="Archiving"}', values: '0x60'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="asleep", condition="Asleep"}', values: '1x60'}
+  alert_rule_test:
+  - alertname: KvorumNotArchiving
+    eval_time: 40m
+    exp_alerts: []
+- name: KvorumChangeLogGap fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_change_log_gaps_total{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '0x70 1x50'}
+  alert_rule_test:
+  - alertname: KvorumChangeLogGap
+    eval_time: 75m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'demo', severity: 'warning'}
+      exp_annotations:
+        summary: 'shop/demo: the change log has a gap, whose times cannot be restored'
+        runbook_url: RUNBOOKS/KvorumChangeLogGap.md
+- name: KvorumChangeLogGap is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_change_log_gaps_total{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '2x70 0 2x50'}
+  - {series: 'kvorum_change_log_gaps_total{namespace="shop", cluster="long-ago"}', values: '0x10 1x110'}
+  - {series: 'kvorum_change_log_gaps_total{namespace="shop", cluster="woken"}', values: '0x50 _x20 1x50'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="woken", condition="Asleep"}', values: '0x50 1x20 0x50'}
+  alert_rule_test:
+  - alertname: KvorumChangeLogGap
+    eval_time: 75m
+    exp_alerts: []
+- name: KvorumChangeLogBacklog fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_change_log_backlog_bytes{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '0+10x60'}
+  - {series: 'kvorum_change_log_backlog_limit_bytes{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '100x60'}
+  alert_rule_test:
+  - alertname: KvorumChangeLogBacklog
+    eval_time: 8m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'demo', pod: 'demo-zone-a-0', severity: 'warning'}
+      exp_annotations:
+        summary: 'shop/demo-zone-a-0: the change log that waits for the backup store has 80% of its limit'
+        runbook_url: RUNBOOKS/KvorumChangeLogBacklog.md
+- name: KvorumChangeLogBacklog is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_change_log_backlog_bytes{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '40x60'}
+  - {series: 'kvorum_change_log_backlog_limit_bytes{namespace="shop", cluster="demo", pod="demo-zone-a-0"}', values: '100x60'}
+  - {series: 'kvorum_change_log_backlog_bytes{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '1x60'}
+  - {series: 'kvorum_change_log_backlog_limit_bytes{namespace="shop", cluster="demo", pod="demo-zone-b-0"}', values: '0x60'}
+  alert_rule_test:
+  - alertname: KvorumChangeLogBacklog
+    eval_time: 30m
+    exp_alerts: []
+- name: KvorumOperatorRestless allows for the recovery points in the status
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_operator_writes_total', values: '0+9x120'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="demo", condition="Archiving"}', values: '1x120'}
+  - {series: 'kvorum_cluster_condition{namespace="shop", cluster="other", condition="Archiving"}', values: '1x120'}
+  alert_rule_test:
+  - alertname: KvorumOperatorRestless
+    eval_time: 110m
+    exp_alerts: []
 - name: KvorumRehearsalFailed fires
   interval: 1m
   input_series:
