@@ -9,6 +9,12 @@ const LISTING_MS = 300_000;
 const FAILED_LISTING_MS = 15_000;
 const BACKUPS_SHOWN = 100;
 const TONES = {completed: 'good', running: 'busy', partial: 'warn', failed: 'bad'};
+const OVERDUE_MS = 120_000;
+const LOG_STATES = {
+  starting: ['waiting for the first backup', 'busy'],
+  blocked: ['no new points can be written', 'warn'],
+  gap: ['a gap; points resume after a backup', 'bad'],
+};
 
 let listing = {};
 
@@ -32,8 +38,20 @@ const nameOf = ({name}) =>
 
 const phase = ({phase}) => badge(phase, TONES[phase]);
 
-function summary({lastCompleted, lastRehearsal}, {backups}) {
+/** The age is the node's, because the browser's clock may be off by more than an interval. */
+function pointTile({state = 'off', intervalMs, newestPoint, newestPointAgeMs, restorableFrom} = {}) {
+  const title = 'Newest recovery point';
+  if (state === 'off') return tile(title, 'Off', 'spec.backup.continuous switches it on');
+  const isOverdue = newestPointAgeMs > Math.max(OVERDUE_MS, 3 * intervalMs);
+  const [note, tone] = LOG_STATES[state]
+    ?? (isOverdue ? ['overdue', 'bad'] : [html('span', 'restorable from ', when(restorableFrom)), 'good']);
+  const age = newestPoint && html('time', {title: newestPoint}, `${duration(Math.max(0, newestPointAgeMs) / 1000)} ago`);
+  return tile(title, age ?? 'None', note, tone);
+}
+
+function summary({lastCompleted, lastRehearsal}, {backups}, changeLog) {
   return tiles(
+    pointTile(changeLog),
     lastCompleted
       ? tile('Last completed backup', when(lastCompleted.beganAtMs), plural(lastCompleted.keys, 'key'))
       : tile('Last completed backup', 'None', 'kvorum backup now takes one', 'warn'),
@@ -73,12 +91,13 @@ function storeContent({backups, error}) {
 export async function backupsPage() {
   const work = await ask('jobs').catch(error => error.status === 404 ? null : Promise.reject(error));
   if (!work) return empty('No backups', 'The node that answered runs a release without them.');
-  const store = await stored(work.jobs);
+  const [store, {changeLog}] = await Promise.all([stored(work.jobs), ask('node')]);
   if (store.error?.code === 'no_backup_store' && !work.jobs.length) {
     return empty('No backups', 'This cluster has no backup store. With the operator, set spec.backup.store.');
   }
   return [
-    summary(work, store),
+    summary(work, store, changeLog),
+    changeLog?.problem && problem(`Change log: ${changeLog.problem.message}`),
     html('div.columns.browser',
       card('jobs', 'Jobs', 'newest first', work.jobs.length
         ? html('ol.timeline', work.jobs.toReversed().map(jobEntry))

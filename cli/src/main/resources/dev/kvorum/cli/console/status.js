@@ -26,6 +26,7 @@ const TONES = {
   Asleep: ['warn'],
   Secure: ['good', 'plain'],
   BackedUp: ['good', 'warn'],
+  Archiving: ['good', 'warn'],
   BackupPrefixShared: ['warn'],
   Restored: ['good', 'busy'],
 };
