@@ -1,5 +1,6 @@
-# A cluster that is backed up every hour, and checks every Sunday that its latest backup restores. If the cluster and
-# its nodes' volumes are deleted, applying this file again brings the data back. See docs/operating/backup.md.
+# A cluster that is backed up every hour, has a recovery point every 5 s, and checks every Sunday that it restores. If
+# the cluster and its nodes' volumes are deleted, applying this file again brings the data back, up to the newest
+# point. See docs/operating/backup.md.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata:
@@ -32,6 +33,7 @@ spec:
       #   encryptionSecret: backup-key
       claimName: backups
     schedule: "0 * * * *"
+    continuous: {interval: 5s, keep: 2d}
     rehearse: "0 4 * * 0"
     keep: 14d
   restore:

@@ -1,4 +1,4 @@
-# A sharded Redis with TLS, authentication and hourly backups. Give the application the key uri of the Secret
+# A sharded Redis with TLS, authentication and continuous backup. Give the application the key uri of the Secret
 # web-kvuser, and let it trust ca.crt from the same Secret. See docs/redis.md and docs/operating/backup.md.
 # Without a volume that all zones can mount, or S3, two pods stay Pending. In that case, start with sharded-tls.yaml.
 apiVersion: v1
@@ -36,6 +36,7 @@ spec:
       #   encryptionSecret: backup-key
       claimName: sharded-backups
     schedule: "0 * * * *"
+    continuous: {} # a recovery point every 5 s
     rehearse: "0 4 * * 0"
     keep: 14d
 ---
