@@ -110,7 +110,8 @@ final class ReferencePages {
         page.append("`kubectl get %s` shows: ".formatted(shortName))
                 .append(version.get("additionalPrinterColumns")
                         .valueStream()
-                        .map(column -> column.get("name").asText())
+                        .map(column -> column.get("name").asText()
+                                + (column.path("priority").asInt() > 0 ? " (with `-o wide`)" : ""))
                         .collect(Collectors.joining(", ")))
                 .append(".\n");
     }
