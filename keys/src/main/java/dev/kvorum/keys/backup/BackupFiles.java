@@ -68,11 +68,13 @@ public final class BackupFiles {
     /** These files with the change log switched on. Without {@code keepMs}, it is kept as long as the backups. */
     public BackupFiles continuous(long intervalMs, @Nullable Long keepMs) {
         var more = new BackupFiles(files);
-        more.files.computeIfPresent(BACKUP + SETTINGS, (name, file) -> Fields.parse(file)
-                .put("continuous", true)
-                .put("continuousInterval", intervalMs + "ms")
-                .put("continuousKeep", keepMs == null ? null : keepMs + "ms")
-                .file());
+        more.files.computeIfPresent(
+                BACKUP + SETTINGS,
+                (name, file) -> Fields.parse(file)
+                        .put("continuous", true)
+                        .put("continuousInterval", intervalMs + "ms")
+                        .put("continuousKeep", keepMs == null ? null : keepMs + "ms")
+                        .file());
         return more;
     }
 

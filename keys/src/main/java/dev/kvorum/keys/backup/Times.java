@@ -95,8 +95,8 @@ public final class Times {
                     "mdt -06:00 America/Denver",
                     "pdt -07:00 America/Los_Angeles")
             .map(row -> row.split(" ", 3))
-            .collect(Collectors.toMap(
-                    row -> row[0], row -> new Abbreviation(ZoneOffset.of(row[1]), ZoneId.of(row[2]))));
+            .collect(
+                    Collectors.toMap(row -> row[0], row -> new Abbreviation(ZoneOffset.of(row[1]), ZoneId.of(row[2]))));
 
     private static final Map<String, List<String>> AMBIGUOUS = Map.of(
             "ist", List.of("Asia/Kolkata", "Europe/Dublin", "Asia/Jerusalem"),
@@ -197,8 +197,7 @@ public final class Times {
         if (text.matches("\\d\\d?[./-]\\d\\d?[./-]\\d{2,4}\\b.*")) {
             throw invalid("could have the day or the month first; start with the year, like " + EXAMPLE);
         }
-        throw invalid(
-                (text.matches(CLOCK + ZONE) ? "has no date" : "is not a time") + "; use one like " + EXAMPLE);
+        throw invalid((text.matches(CLOCK + ZONE) ? "has no date" : "is not a time") + "; use one like " + EXAMPLE);
     }
 
     /** The digits tell the unit: from 2001 to 2286, seconds have ten. A date without separators has 8, 12 or 14. */

@@ -10,8 +10,12 @@ public sealed interface LoadOrder {
 
     /** Finds the backup in the store. {@code at} takes the place of {@code backup} and {@code before}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
-    record Search(String name, @Nullable String backup, @Nullable String before, @Nullable String at, String ifNone)
-            implements LoadOrder {}
+    record Search(
+            String name,
+            @Nullable String backup,
+            @Nullable String before,
+            @Nullable String at,
+            String ifNone) implements LoadOrder {}
 
     /** Loads the node's shards of the document's origin. */
     record Load(String name, BootstrapDocument founding) implements LoadOrder {}

@@ -40,7 +40,10 @@ class ArchivingTest {
         assertThat(settings()).isEqualTo(without);
         assertThat(ground.status().conditions()).noneMatch(it -> it.type().equals("Archiving"));
         assertThat(ground.status().backup()).extracting("continuous").isNull();
-        assertThat(ground.meters.find("kvorum.cluster.condition").tag("condition", "Archiving").gauge())
+        assertThat(ground.meters
+                        .find("kvorum.cluster.condition")
+                        .tag("condition", "Archiving")
+                        .gauge())
                 .isNull();
         assertThat(ground.running()).isEqualTo(running);
     }
@@ -127,7 +130,8 @@ class ArchivingTest {
 
         ground.runAfter(Duration.ofSeconds(20)).assertCondition(ARCHIVING, "PointsCurrent", "any time");
         ground.runAfter(Duration.ofMinutes(2))
-                .assertCondition(ARCHIVING, "AuthoritySilent", ground.continuous().newestPoint());
+                .assertCondition(
+                        ARCHIVING, "AuthoritySilent", ground.continuous().newestPoint());
     }
 
     @Test

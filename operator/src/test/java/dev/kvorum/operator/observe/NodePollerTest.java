@@ -84,8 +84,7 @@ class NodePollerTest {
         await().until(() -> answer(HERE).heard().isPresent() && woken.size() == 1);
 
         node.changeLog = new ChangeLogReport("archiving", 5_000, "second", 20L, "from", 0, null, true);
-        await().until(() -> 
-                Objects.equals(answer(HERE).heard().orElseThrow().changeLog(), node.changeLog));
+        await().until(() -> Objects.equals(answer(HERE).heard().orElseThrow().changeLog(), node.changeLog));
         int asked = node.asked.get();
         await().until(() -> node.asked.get() > asked + 1);
         assertThat(woken).hasSize(1);

@@ -84,7 +84,10 @@ public final class Archiving {
     private static boolean isNear(@Nullable String one, @Nullable String other) {
         return one != null
                 && other != null
-                && Duration.between(Instant.parse(one), Instant.parse(other)).abs().compareTo(REFRESH_AFTER) < 0;
+                && Duration.between(Instant.parse(one), Instant.parse(other))
+                                .abs()
+                                .compareTo(REFRESH_AFTER)
+                        < 0;
     }
 
     private Remark judge() {

@@ -43,8 +43,7 @@ public final class Sleep {
         boolean hasBegun = seen.statefulSets().anyMatch(set -> noted(set).isPresent());
         return seen.spec().paused()
                 ? hasBegun
-                : seen.spec().asleep()
-                        && (hasBegun || !(wouldLoseVolume(seen) || new PointWait(seen).delaysSleep()));
+                : seen.spec().asleep() && (hasBegun || !(wouldLoseVolume(seen) || new PointWait(seen).delaysSleep()));
     }
 
     /** Whether the sleep begins as soon as the change log has a last recovery point. */

@@ -128,9 +128,8 @@ class RestoringTest {
         assertFounded(NEWER + " at 1");
         ground.assertCondition(RESTORED, "BackupLoaded", "from the recovery point 2027-01-05T09:10:05.000Z");
         assertThat(ground.nodes.accepted().values())
-                .allSatisfy(document -> assertThat(document.buckets())
-                        .extracting("name")
-                        .containsExactly("default", USERS_REDIS));
+                .allSatisfy(document ->
+                        assertThat(document.buckets()).extracting("name").containsExactly("default", USERS_REDIS));
 
         restore(STORE + ", at: 2027-01-05T09:10:00Z");
         ground.assertCondition(RESTORED, "RestoreSkipped", "existed already");
