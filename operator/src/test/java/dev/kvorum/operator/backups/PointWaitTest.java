@@ -73,7 +73,7 @@ class PointWaitTest {
         log.settled = false;
         ground.apply("image: " + IMAGE);
         ground.letTimePass(now -> now.minusSeconds(300));
-        log.skew = Duration.ofSeconds(300);
+        log.skew = Duration.ofMinutes(5);
         assertThat(secondsUntil(() -> updated() == 1)).isLessThan(5);
     }
 

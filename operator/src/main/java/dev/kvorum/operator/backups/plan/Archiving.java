@@ -213,7 +213,7 @@ public final class Archiving {
     }
 
     private Optional<Remark> formerRemark() {
-        return Stream.ofNullable(seen.status())
+        return Optional.ofNullable(seen.status()).stream()
                 .flatMap(last -> last.conditions().stream())
                 .filter(last -> last.type().equals(ConditionType.ARCHIVING.word()))
                 .flatMap(last -> Stream.of(Reason.values())
