@@ -39,7 +39,7 @@ class ClusterLoopTest {
         assertThat(ground.status().conditions())
                 .extracting(Condition::type)
                 .containsExactlyInAnyOrderElementsOf(Stream.of(ConditionType.values())
-                        .filter(type -> !type.word().matches("Back.*|Restored")) // only with these fields
+                        .filter(type -> !type.word().matches("Back.*|Archiving|Restored")) // only with these fields
                         .map(ConditionType::word)
                         .toList());
         assertThat(ground.status().conditions())
