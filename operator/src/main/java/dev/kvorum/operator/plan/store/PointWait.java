@@ -44,6 +44,9 @@ public final class PointWait {
     private final Instant now;
     private Optional<DelayedStop> waiting = Optional.empty();
 
+    /** If a later step replaced the note of a stop that keeps failing, the two would take turns waiting. */
+    private boolean hasGivenUp;
+
     public PointWait(Observed seen) {
         this.seen = seen;
         this.now = seen.advice().at();
@@ -73,7 +76,8 @@ public final class PointWait {
         }
         Optional<Stop> first =
                 actions.stream().flatMap(action -> stop(action).stream()).findFirst();
-        if (first.isEmpty() || isOver(waitOf(first.get().pod().uid()))) {
+        hasGivenUp |= first.filter(stop -> isOver(waitOf(stop.pod().uid()))).isPresent();
+        if (first.isEmpty() || hasGivenUp) {
             return List.of(step);
         }
         Stop stop = first.get();
