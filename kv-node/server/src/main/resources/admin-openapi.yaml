@@ -1044,7 +1044,7 @@ components:
         before: {type: string, format: date-time}
         bucket: {type: string}
         prefix: {type: string}
-        into: {type: string}
+        into: {type: string, description: 'From feature level 22, a bucket of another name is created if needed.'}
         existing: {type: string, enum: [keep, overwrite]}
     Jobs:
       type: object
@@ -1084,6 +1084,7 @@ components:
           type: string
           description: >-
             On a completed restore, from feature level 12: that no key matched, or how many existed and were kept.
+            From level 22 it names all that was not restored, with some keys.
         rangesDone: {type: integer, format: int64}
         keys:
           type: integer

@@ -12,6 +12,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,10 @@ public final class StoredLibraries {
     /** The hidden key, given a key in the slot of the one that is named like the bucket. */
     public static Key keyBeside(Key key) {
         return key.hidden(NAME);
+    }
+
+    public static boolean isKey(Key key) {
+        return key.isHidden() && Arrays.equals(key.bytes(), NAME);
     }
 
     public static List<Library> in(KvObject object, long nowMs) {

@@ -171,6 +171,11 @@ public record BucketSettings(
         return new BucketSettings(name, mode, conflict, read, write, sloppy, database, others);
     }
 
+    /** These settings for another bucket. It gets no database number, because no two buckets share one. */
+    public BucketSettings copyNamed(String other) {
+        return new BucketSettings(other, mode, conflict, read, write, sloppy, NO_DATABASE, traits);
+    }
+
     /**
      * What keeps this bucket's number occupied after its deletion. The mode stays, because only leaders can empty the
      * journals, and the levels stay for the requests in flight.

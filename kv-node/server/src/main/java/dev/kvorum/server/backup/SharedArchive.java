@@ -4,8 +4,7 @@ import dev.kvorum.backup.Archive;
 import dev.kvorum.backup.Chain;
 import dev.kvorum.backup.FinishedAttempts;
 import dev.kvorum.core.backup.catalogue.BackupRef;
-import dev.kvorum.core.ring.BucketSettings;
-import java.util.List;
+import dev.kvorum.core.backup.catalogue.Manifest;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,7 +18,7 @@ final class SharedArchive implements AutoCloseable {
     private final AtomicInteger users = new AtomicInteger(1);
     private final Queue<Chain> idle = new ConcurrentLinkedQueue<>();
     private @Nullable Archive archive;
-    private @Nullable List<BucketSettings> buckets;
+    private @Nullable Manifest manifest;
     private @Nullable FinishedAttempts finished;
     private int listedForCut;
 
@@ -40,12 +39,12 @@ final class SharedArchive implements AutoCloseable {
         return archive;
     }
 
-    /** The buckets of the one backup that the job reads. */
-    synchronized List<BucketSettings> buckets(BackupRef backup) {
-        if (buckets == null) {
-            buckets = archive().manifest(backup).buckets();
+    /** The manifest of the one backup that the job reads. */
+    synchronized Manifest manifest(BackupRef backup) {
+        if (manifest == null) {
+            manifest = archive().manifest(backup);
         }
-        return buckets;
+        return manifest;
     }
 
     /** What the job had uploaded before the joint cut with this number. All its ranges share one listing. */

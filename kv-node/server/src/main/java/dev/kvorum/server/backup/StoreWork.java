@@ -6,7 +6,9 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Contents;
+import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.job.Findings;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.restore.RestoreCounts;
 import dev.kvorum.core.backup.restore.Rewrite;
@@ -134,13 +136,16 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         }
         var existing = keys.overwrites() ? Rewrite.Existing.OVERWRITE : Rewrite.Existing.KEEP;
         byte[] prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);
-        Rewrite rewrite = Rewrite.of(store.buckets(task.backup()), keys.bucket(), prefix, keys.into(), existing);
-        RestoreCounts tally =
-                new WriteBack(node, this::submit, storage.get(), largeTurn).send(chain, task.slots(), rewrite, errand);
-        if (tally.unfit() > 0) {
-            LOG.warn("{} keys do not fit bucket {}, such as {}", tally.unfit(), keys.into(), tally.examples());
+        Manifest manifest = store.manifest(task.backup());
+        Rewrite rewrite = Rewrite.of(manifest.buckets(), keys.bucket(), prefix, keys.into(), existing);
+        RestoreCounts tally = new WriteBack(node, this::submit, storage.get(), largeTurn)
+                .send(chain, task.slots(), rewrite, manifest.heading().beganMs(), errand);
+        Findings.Finding unfit = tally.unfit();
+        if (unfit.count() > 0) {
+            LOG.warn("{} keys do not fit bucket {}, such as {}", unfit.count(), keys.into(), unfit.examples());
         }
-        return new JobInput.RangeRead(task.task(), tally.written(), errand.bytes(), tally.unfit(), tally.kept());
+        return new JobInput.RangeRead(
+                task.task(), tally.written(), errand.bytes(), unfit.count(), tally.kept(), tally.findings());
     }
 
     private void submit(ClientRequest request, ReplySink sink) {

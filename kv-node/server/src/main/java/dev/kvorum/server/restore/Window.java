@@ -9,9 +9,11 @@ import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.version.Sibling;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.thread.Clock;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
@@ -29,10 +31,12 @@ final class Window {
 
     private record Sent(ClientRequest request, CompletableFuture<ClientReply> reply) {}
 
+    private record Open(Sent sent, Sibling value) {}
+
     private final Requests requests;
     private final Pacing pacing;
     private final Lock largeTurn;
-    private final ArrayDeque<Sent> open = new ArrayDeque<>();
+    private final ArrayDeque<Open> open = new ArrayDeque<>();
     private long openBytes;
     private RestoreCounts tally = RestoreCounts.NONE;
 
@@ -44,15 +48,15 @@ final class Window {
     }
 
     /** Sends the write of one key, and counts its reply later. */
-    void add(ClientRequest request) {
+    void add(ClientRequest request, Sibling value) {
         if (isLarge(request)) {
-            count(RestoreCounts.of(request.key(), ask(request)));
+            count(Rewrite.count(request.key(), List.of(value), ask(request)));
             return;
         }
         while (open.size() >= MAX_WRITES || openBytes >= MAX_BYTES) {
             countOldest();
         }
-        open.add(send(request));
+        open.add(new Open(send(request), value));
         openBytes += request.operation().sizeBytes();
     }
 
@@ -63,11 +67,26 @@ final class Window {
         return reply;
     }
 
+    /** The value counts towards the restore's pace like one that is written. */
+    ClientReply read(ClientRequest request) {
+        ClientReply reply = ask(request);
+        if (reply instanceof ClientReply.Value value) {
+            spend(value.object().valueBytes());
+        }
+        return reply;
+    }
+
+    private void spend(long bytes) {
+        if (!pacing.spend(bytes)) {
+            throw new BackupFailure(Code.CANCELLED, "the restore was cancelled");
+        }
+    }
+
     private static boolean isLarge(ClientRequest request) {
         return request.operation().sizeBytes() > MAX_BYTES;
     }
 
-    private ClientReply ask(ClientRequest request) {
+    ClientReply ask(ClientRequest request) {
         if (!isLarge(request)) {
             return await(send(request));
         }
@@ -91,15 +110,14 @@ final class Window {
     }
 
     private void countOldest() {
-        Sent oldest = open.remove();
-        openBytes -= oldest.request.operation().sizeBytes();
-        count(RestoreCounts.of(oldest.request.key(), await(oldest)));
+        Open oldest = open.remove();
+        ClientRequest request = oldest.sent.request;
+        openBytes -= request.operation().sizeBytes();
+        count(Rewrite.count(request.key(), List.of(oldest.value), await(oldest.sent)));
     }
 
     private Sent send(ClientRequest request) {
-        if (!pacing.spend(request.operation().sizeBytes())) {
-            throw new BackupFailure(Code.CANCELLED, "the restore was cancelled");
-        }
+        spend(request.operation().sizeBytes());
         var reply = new CompletableFuture<ClientReply>();
         requests.submit(request, reply::complete);
         // The loops of a node that stops answer nothing.

@@ -4,9 +4,12 @@ import dev.kvorum.backup.Chain;
 import dev.kvorum.backup.Pacing;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.restore.LibraryCopy;
+import dev.kvorum.core.backup.restore.PagedComparison;
 import dev.kvorum.core.backup.restore.PagedCopy;
 import dev.kvorum.core.backup.restore.RestoreCounts;
 import dev.kvorum.core.backup.restore.Rewrite;
+import dev.kvorum.core.command.StoredLibraries;
 import dev.kvorum.core.redis.streams.StreamLog;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientRequest;
@@ -18,6 +21,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import dev.kvorum.core.version.Version;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.CurrentRing.Bucket;
@@ -26,13 +30,17 @@ import dev.kvorum.server.door.Requests;
 import dev.kvorum.storage.NodeStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 
 /** Sends keys of a backup into the running cluster, as ordinary writes. May be used by several threads. */
 public final class WriteBack {
+
+    private static final Operation READ = new Operation.Read();
 
     private final SecureRandom random = new SecureRandom();
     private final Lock largeTurn;
@@ -51,8 +59,10 @@ public final class WriteBack {
     /**
      * Writes the selected keys of these slots of the backup. Blocks, and throws {@link BackupFailure}, after which it
      * can be repeated. The keys wait on the disk until the whole range has passed its checks.
+     *
+     * @param takenMs the time whose state the chain holds
      */
-    public RestoreCounts send(Chain chain, SlotRange slots, Rewrite rewrite, Pacing pacing) {
+    public RestoreCounts send(Chain chain, SlotRange slots, Rewrite rewrite, long takenMs, Pacing pacing) {
         if (!rewrite.concerns(slots)) {
             return RestoreCounts.NONE;
         }
@@ -64,7 +74,12 @@ public final class WriteBack {
             pages.flush();
             var window = new Window(requests, pacing, largeTurn);
             for (long index = 0; index < keys.count(); index++) {
-                write(keys.get(index), pages, rewrite, window);
+                Spool.Entry stored = keys.get(index);
+                if (rewrite.isLibraries(stored.key())) {
+                    loadLibraries(stored.object(), bucket(rewrite.into()), window);
+                } else {
+                    write(stored, pages, rewrite, takenMs, window);
+                }
             }
             return window.finish();
         } catch (IOException | UncheckedIOException | MalformedException failed) {
@@ -76,34 +91,71 @@ public final class WriteBack {
     private void sort(Key key, KvObject object, Rewrite rewrite, Spool keys, Spool pages) {
         if (storage.full()) {
             throw new BackupFailure(Code.NODE_DISK, "this node's disk is full");
-        } else if (rewrite.selects(key)) {
+        } else if (object.siblings().stream().allMatch(value -> value.kind() == Kind.TOMBSTONE)) {
+            return;
+        }
+        if (rewrite.selects(key) || rewrite.isLibraries(key)) {
             keys.add(key, object);
         } else if (rewrite.isPage(key)) {
             pages.add(key, object);
         }
     }
 
-    private void write(Spool.Entry stored, Spool spooled, Rewrite rewrite, Window window) {
-        Sibling value = stored.object().newest(node.clusterMs());
-        if (value == null) {
+    private void loadLibraries(KvObject stored, Bucket into, Window window) {
+        Key named = into.key(into.name().getBytes(StandardCharsets.UTF_8));
+        Key hidden = StoredLibraries.keyBeside(named);
+        var copy = new LibraryCopy(
+                into.settings(),
+                call -> window.ask(request(into.oneSlot() ? named : hidden, call, into)),
+                read -> window.ask(request(hidden, read, into)));
+        window.count(copy.run(StoredLibraries.in(stored, node.clusterMs())));
+    }
+
+    private void write(Spool.Entry stored, Spool spooled, Rewrite rewrite, long takenMs, Window window) {
+        Bucket into = bucket(rewrite.into());
+        long nowMs = node.clusterMs();
+        List<Sibling> values = rewrite.values(stored.object(), into.settings(), nowMs);
+        if (rewrite.dropsSiblings(stored.object(), into.settings(), nowMs)) {
+            window.count(RestoreCounts.FLATTENED);
+        }
+        if (values.isEmpty()) {
+            // A backup also holds values that had expired before it was taken.
+            window.count(stored.object().newest(takenMs) == null ? RestoreCounts.NONE : RestoreCounts.EXPIRED);
             return;
         }
-        Bucket into = bucket(rewrite.into());
         Key key = (into.isRedis() ? into.database(stored.key().database()) : into)
                 .key(stored.key().bytes());
-        if (!Objects.requireNonNull(node.founded()).has(Feature.EXTENDED_COMMANDS) && needsExtendedCommands(value)) {
+        if (!Objects.requireNonNull(node.founded()).has(Feature.EXTENDED_COMMANDS)
+                && values.stream().anyMatch(WriteBack::needsExtendedCommands)) {
             window.count(RestoreCounts.ofUnfit(
                     stored.key(), "expiring fields and consumer groups need feature level 15: update all nodes"));
             return;
         }
         Function<PageId, byte[]> pages = id -> spooled.valueOf(stored.key().hidden(id.name()));
-        switch (rewrite.plan(stored.key(), value, into.settings(), pages)) {
+        switch (rewrite.plan(stored.key(), values.getFirst(), into.settings(), pages)) {
             case Rewrite.Skipped(RestoreCounts tally) -> window.count(tally);
-            case Rewrite.Single(Operation.Put put) -> window.add(request(key, put, into));
-            case Rewrite.Paged(Operation.Put put) ->
-                window.count(new PagedCopy(key, put, pages, random.nextLong())
-                        .run(program -> window.askOnce(once(program, into))));
+            case Rewrite.Single(Operation.Put put)
+            when values.size() > 1 -> window.count(writeSiblings(request(key, put, into), values, window));
+            case Rewrite.Single(Operation.Put put) -> window.add(request(key, put, into), values.getFirst());
+            case Rewrite.Paged(Operation.Put put) -> {
+                RestoreCounts copied = new PagedCopy(key, put, pages, random.nextLong())
+                        .run(program -> window.askOnce(once(program, into)));
+                var present = new PagedComparison(key, pages, each -> window.read(request(each, READ, into)));
+                window.count(copied.kept() == 0 ? copied : present.count(values.getFirst()));
+            }
         }
+    }
+
+    /** One after the other, so that the same value is the newest again. A write that is repeated may add a copy. */
+    private static RestoreCounts writeSiblings(ClientRequest first, List<Sibling> values, Window window) {
+        Key key = first.key();
+        RestoreCounts result = Rewrite.count(key, values, window.ask(first));
+        for (int at = 1; at < values.size() && result.written() > 0; at++) {
+            Operation further = Rewrite.beside(values.get(at));
+            var request = new ClientRequest(key, further, first.levels(), Version.EMPTY, 0, Window.TIMEOUT_MS);
+            result = Rewrite.count(key, values, window.ask(request));
+        }
+        return result;
     }
 
     private static boolean needsExtendedCommands(Sibling value) {

@@ -8,6 +8,7 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
@@ -26,6 +27,9 @@ final class Backups {
         CommandResult refusal = change instanceof JobChange.Ask ask ? refusal(draft, ask) : null;
         if (refusal != null) {
             return refusal;
+        }
+        if (change instanceof JobChange.Declare declare) {
+            declareTarget(draft, declare);
         }
         draft.jobs = draft.jobs.after(change instanceof JobChange.Open open ? withRanges(draft, open) : change);
         return draft.done();
@@ -47,16 +51,39 @@ final class Backups {
             return new Refused(RefusalCode.STALE, "another job has the id " + ask.id() + "; ask again");
         }
         JobOrder.Selection keys = ask.order().selection();
-        if (keys != null
-                && draft.buckets.stream()
-                        .noneMatch(
-                                bucket -> !bucket.isDeleted() && bucket.name().equals(keys.into()))) {
-            return new Refused(RefusalCode.BUCKET_UNKNOWN, "there is no bucket " + keys.into() + "; declare it");
+        if (keys != null && !has(draft, keys.into())) {
+            String missing = "there is no bucket " + keys.into() + "; declare it";
+            if (draft.featureLevel < Feature.CHANGE_LOG.level()) {
+                return new Refused(RefusalCode.BUCKET_UNKNOWN, missing);
+            } else if (keys.into().equals(keys.bucket())) {
+                // The clients of a deleted bucket would write to it while it is being restored.
+                return new Refused(RefusalCode.BUCKET_UNKNOWN, missing + ", or restore --into a new bucket");
+            }
         }
         return draft.jobs.unended().size() < Jobs.MAX_UNENDED
                 ? null
                 : new Refused(
                         RefusalCode.TOO_MANY_JOBS, Jobs.MAX_UNENDED + " jobs have not ended; wait, or cancel one");
+    }
+
+    private static boolean has(StateDraft draft, String bucket) {
+        return draft.buckets.stream().anyMatch(other -> other.name().equals(bucket));
+    }
+
+    /** A command that comes after its job was cancelled creates nothing. */
+    private static void declareTarget(StateDraft draft, JobChange.Declare declare) {
+        JobOrder.Selection keys = draft.jobs
+                .find(declare.id())
+                .filter(job -> job.phase() == Job.Phase.WAITING)
+                .map(job -> job.order().selection())
+                .orElse(null);
+        if (keys != null
+                && !has(draft, keys.into())
+                && new Buckets().declare(draft, declare.source().copyNamed(keys.into())) instanceof Refused refused) {
+            var why = new Setback(
+                    Setback.BUCKET_REFUSED, "bucket " + keys.into() + " cannot be created: " + refused.detail());
+            draft.jobs = draft.jobs.after(new JobChange.Fail(declare.id(), why, declare.atMs()));
+        }
     }
 
     /** A backup gets the ranges that the shards have now, because a split may have overtaken the command. */

@@ -1,5 +1,6 @@
 package dev.kvorum.core.backup.job;
 
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.MalformedException;
@@ -26,6 +27,14 @@ public sealed interface JobChange {
             ranges = List.copyOf(ranges);
         }
     }
+
+    /**
+     * Creates the bucket into which a waiting restore writes, unless it exists. The job fails if that is refused. Needs
+     * feature level 22.
+     *
+     * @param source the settings that the restored bucket has in the backup
+     */
+    record Declare(String id, BucketSettings source, long atMs) implements JobChange {}
 
     /**
      * These ranges are done; the first report of each counts. Without any, it says that a node is advancing.
@@ -102,6 +111,10 @@ public sealed interface JobChange {
                 out.putShort(shard).putText(why).putVar(atMs);
             }
             case Waive(var id, int cut) -> out.putByte(10).putText(id).putInt(cut);
+            case Declare(var id, var source, long atMs) -> {
+                source.write(out.putByte(11).putText(id));
+                out.putVar(atMs);
+            }
         }
     }
 
@@ -120,6 +133,7 @@ public sealed interface JobChange {
             case 8 -> new Pass(in.getText(), in.getInt(), readStage(in), NodeId.read(in), JointCut.readShards(in));
             case 9 -> new Retake(in.getText(), in.getInt(), readStage(in), in.getShort(), in.getText(), in.getVar());
             case 10 -> new Waive(in.getText(), in.getInt());
+            case 11 -> new Declare(in.getText(), BucketSettings.read(in), in.getVar());
             default -> throw new MalformedException("unknown change of jobs " + kind);
         };
     }

@@ -44,6 +44,7 @@ final class JobsDraft {
         switch (change) {
             case JobChange.Ask ask -> add(ask);
             case JobChange.Open open -> current(open.id(), Phase.WAITING).ifPresent(job -> open(job, open));
+            case JobChange.Declare _ -> {}
             case JobChange.Report(var id, int number, var done) ->
                 current(id, Phase.RUNNING).filter(_ -> number == cut.number()).ifPresent(job -> count(job, done));
             case JobChange.Pass pass -> current(pass.id(), Phase.RUNNING).ifPresent(job -> pass(job, pass));
@@ -108,8 +109,10 @@ final class JobsDraft {
     private void count(Job job, List<RangeReport> done) {
         long keys = job.tally().keys();
         long bytes = job.tally().bytes();
+        Findings known = RangeReport.findingsOf(reports.values());
         for (RangeReport report : done) {
-            if (report.number() < ranges.size() && reports.putIfAbsent(report.number(), report) == null) {
+            if (report.number() < ranges.size() && reports.putIfAbsent(report.number(), report.beyond(known)) == null) {
+                known = known.plus(RangeReport.findingsOf(List.of(report)));
                 keys += report.keys();
                 bytes += report.bytes();
             }
@@ -151,7 +154,11 @@ final class JobsDraft {
     }
 
     private void close(Job job, JobChange.Close close) {
-        if (before.isPartial()) {
+        JobOrder.Selection keys = job.order().selection();
+        if (keys != null && haveFindings()) {
+            Phase last = before.isPartial() ? Phase.PARTIAL : Phase.COMPLETED;
+            end(job, job.ended(last, RestoreResult.of(job, keys, reports.values()), close.atMs()));
+        } else if (before.isPartial()) {
             end(job, job.ended(Phase.PARTIAL, whyPartial(job, before.flaws()), close.atMs()));
         } else {
             needsFull &= job.kind() != Kind.BACKUP || !job.subject().parent().isEmpty();
@@ -166,6 +173,11 @@ final class JobsDraft {
         }
     }
 
+    private boolean haveFindings() {
+        return !reports.isEmpty() && reports.values().stream().allMatch(report -> report.findings() != null);
+    }
+
+    /** Below feature level 22, where older builds must arrive at the same words. */
     private Setback whyUnwritten(Job job) {
         JobOrder.Selection keys = job.order().selection();
         if (keys == null || reports.isEmpty() || reports.values().stream().anyMatch(report -> report.attempt() == 0)) {

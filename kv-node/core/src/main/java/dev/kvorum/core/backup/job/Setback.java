@@ -7,7 +7,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.stream.Stream;
 
 /**
- * What holds a job up, why it has not completed, or why a completed restore has not written keys.
+ * What holds a job up, why it has not completed, or why a completed restore may not have brought all data back.
  *
  * @param code one of the constants, or the word of a {@link Code}
  */
@@ -22,6 +22,8 @@ public record Setback(String code, String message) {
     public static final String KEYS_UNFIT = "keys_unfit";
     public static final String KEYS_KEPT = "keys_kept";
     public static final String NONE_MATCHED = "none_matched";
+    public static final String NOTED = "noted";
+    public static final String BUCKET_REFUSED = "bucket_refused";
 
     public static Setback of(BackupFailure failure) {
         return new Setback(failure.code().word(), failure.message());

@@ -72,13 +72,13 @@ public final class PagedCopy {
             } else if (ran.failedStep() == 0) {
                 throw new BackupFailure(Code.WRITES_FAILED, "writing a large collection stalled for too long");
             } else if (ran.end() != ClientReply.Ran.End.DONE) {
-                return abandon(RestoreCounts.KEPT, home);
+                return abandon(RestoreCounts.ofDifferent(key), home);
             } else if (isLast) {
                 return RestoreCounts.WRITTEN;
             }
             isAnchored = true;
             if (isToBeKept(ran.steps().get(1))) {
-                return abandon(RestoreCounts.KEPT, home);
+                return abandon(RestoreCounts.ofDifferent(key), home);
             }
         }
     }

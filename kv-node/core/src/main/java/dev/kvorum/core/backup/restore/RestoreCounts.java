@@ -1,54 +1,74 @@
 package dev.kvorum.core.backup.restore;
 
+import dev.kvorum.core.backup.job.Findings;
+import dev.kvorum.core.backup.job.Findings.Kind;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * What a restore into a running cluster has done with the keys of some slots.
  *
  * @param kept keys that had a value, and were left alone
- * @param unfit keys that the bucket cannot store
- * @param examples the first few of those, each with the reason, as one line of ASCII
  */
-public record RestoreCounts(long written, long kept, long unfit, List<String> examples) {
+public record RestoreCounts(long written, long kept, Findings findings) {
+    public static final RestoreCounts NONE = new RestoreCounts(0, 0, Findings.NONE);
+    public static final RestoreCounts EXPIRED = of(Findings.one(Kind.EXPIRED));
+    public static final RestoreCounts FLATTENED = of(Findings.one(Kind.FLATTENED));
+    static final RestoreCounts WRITTEN = new RestoreCounts(1, 0, Findings.NONE);
+    static final RestoreCounts KEPT_EQUAL = new RestoreCounts(0, 1, Findings.NONE);
 
-    public static final RestoreCounts NONE = new RestoreCounts(0, 0, 0, List.of());
+    private static final int SHOWN_CHARACTERS = 40;
 
-    static final RestoreCounts WRITTEN = new RestoreCounts(1, 0, 0, List.of());
-    static final RestoreCounts KEPT = new RestoreCounts(0, 1, 0, List.of());
-
-    private static final int MAX_EXAMPLES = 3;
-    private static final int SHOWN_BYTES = 64;
-
-    public static RestoreCounts ofUnfit(Key key, String why) {
-        var name = new StringBuilder();
-        byte[] bytes = key.bytes();
-        for (byte each : Arrays.copyOf(bytes, Math.min(bytes.length, SHOWN_BYTES))) {
-            boolean isPlain = each > ' ' && each <= '~' && each != '%';
-            name.append(
-                    isPlain ? Character.toString(each) : "%" + HexFormat.of().toHexDigits(each));
-        }
-        return new RestoreCounts(0, 0, 1, List.of(name + (bytes.length > SHOWN_BYTES ? "... (" : " (") + why + ")"));
+    static RestoreCounts of(Findings findings) {
+        return new RestoreCounts(0, 0, findings);
     }
 
-    /** Counts the last reply to the write of a key. */
-    public static RestoreCounts of(Key key, ClientReply reply) {
+    public static RestoreCounts ofUnfit(Key key, String why) {
+        return of(Findings.one(Kind.UNFIT, quoted(key) + " (" + why + ")"));
+    }
+
+    static RestoreCounts ofDifferent(Key key) {
+        return new RestoreCounts(0, 1, Findings.one(Kind.DIFFERENT, quoted(key)));
+    }
+
+    static RestoreCounts ofSkippedLibrary(String name, String why) {
+        String shown = quoted(name.getBytes(StandardCharsets.ISO_8859_1));
+        return of(Findings.one(Kind.LIBRARY_SKIPPED, shown + " (" + why + ")"));
+    }
+
+    /** Counts the last reply to the write of a key, without comparing values. */
+    static RestoreCounts of(Key key, ClientReply reply) {
         if (reply instanceof ClientReply.Failed failed) {
             return ofUnfit(key, failed.code().word());
         }
-        return reply instanceof ClientReply.ConditionFailed ? KEPT : WRITTEN;
+        return reply instanceof ClientReply.ConditionFailed ? ofDifferent(key) : WRITTEN;
+    }
+
+    private static String quoted(Key key) {
+        return quoted(key.bytes()) + (key.database() == 0 ? "" : " in database " + key.database());
+    }
+
+    /** Escapes as in a URL whatever could end the name, or mean something to a terminal or between shell quotes. */
+    private static String quoted(byte[] name) {
+        var shown = new StringBuilder();
+        int at = 0;
+        for (; at < name.length && shown.length() < SHOWN_CHARACTERS; at++) {
+            byte each = name[at];
+            boolean isPlain = each > ' ' && each <= '~' && "%'\"\\;".indexOf(each) < 0;
+            shown.append(
+                    isPlain ? Character.toString(each) : "%" + HexFormat.of().toHexDigits(each));
+        }
+        return "'" + shown + (at < name.length ? "'..." : "'");
+    }
+
+    /** The keys that the bucket cannot store. */
+    public Findings.Finding unfit() {
+        return findings.of(Kind.UNFIT);
     }
 
     public RestoreCounts plus(RestoreCounts more) {
-        List<String> both = more.examples.isEmpty()
-                ? examples
-                : Stream.concat(examples.stream(), more.examples.stream())
-                        .limit(MAX_EXAMPLES)
-                        .toList();
-        return new RestoreCounts(written + more.written, kept + more.kept, unfit + more.unfit, both);
+        return new RestoreCounts(written + more.written, kept + more.kept, findings.plus(more.findings));
     }
 }

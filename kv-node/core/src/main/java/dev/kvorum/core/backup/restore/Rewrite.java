@@ -2,6 +2,7 @@ package dev.kvorum.core.backup.restore;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.command.StoredLibraries;
 import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.PagedTree;
@@ -15,10 +16,14 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Kind;
+import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
 /** Turns the objects of one bucket of a backup into ordinary writes to a bucket of a running cluster. Immutable. */
@@ -91,6 +96,73 @@ public final class Rewrite {
         return key.isHidden() && key.baseBucket() == number && PageId.named(key.bytes()) != null;
     }
 
+    /** Whether the key holds the bucket's function libraries, which a restore of a prefix leaves out. */
+    public boolean isLibraries(Key key) {
+        return prefix.length == 0 && key.baseBucket() == number && StoredLibraries.isKey(key);
+    }
+
+    /**
+     * The values to write for a key of the backup, oldest first; none if it is deleted or has expired. If both buckets
+     * keep siblings, these are all live ones, and last a deletion that was concurrent with them and later.
+     */
+    public List<Sibling> values(KvObject object, BucketSettings target, long nowMs) {
+        Sibling newest = object.newest(nowMs);
+        if (object.siblingCount() <= 1 || !keepsSiblings(source) || !keepsSiblings(target)) {
+            return newest == null ? List.of() : List.of(newest);
+        }
+        List<Sibling> values = new ArrayList<>(object.live(nowMs));
+        values.sort(Comparator.comparingLong(Sibling::hlc).thenComparing(Sibling::dot));
+        if (newest == null && !values.isEmpty()) {
+            // Without it, Redis clients would see the key again.
+            Sibling latest = Objects.requireNonNull(object.latest());
+            values.add(Sibling.tombstone(latest.dot(), latest.hlc(), new byte[0]));
+        }
+        return values;
+    }
+
+    /** Whether {@link #values} leaves out a sibling that clients of the source could read. */
+    public boolean dropsSiblings(KvObject object, BucketSettings target, long nowMs) {
+        return object.siblingCount() > 1
+                && keepsSiblings(source)
+                && !keepsSiblings(target)
+                && object.live(nowMs).size() > values(object, target, nowMs).size();
+    }
+
+    private static boolean keepsSiblings(BucketSettings bucket) {
+        return !bucket.isLed() && bucket.conflict() == BucketSettings.Conflict.SIBLINGS;
+    }
+
+    /** Counts the last reply to the write of a key's first value. */
+    public static RestoreCounts count(Key key, List<Sibling> values, ClientReply reply) {
+        if (reply instanceof ClientReply.ConditionFailed(KvObject present, long nowMs, var _)) {
+            List<Sibling> wanted =
+                    values.stream().filter(each -> each.isLive(nowMs)).toList();
+            List<Sibling> found = present.live(nowMs);
+            if ((present.newest(nowMs) == null) == (values.getLast().kind() == Kind.TOMBSTONE)
+                    && areAmong(wanted, found)
+                    && areAmong(found, wanted)) {
+                return RestoreCounts.KEPT_EQUAL;
+            }
+        }
+        return RestoreCounts.of(key, reply);
+    }
+
+    private static boolean areAmong(List<Sibling> some, List<Sibling> others) {
+        return some.stream()
+                .allMatch(one -> others.stream()
+                        .anyMatch(other -> one.kind() == other.kind()
+                                && one.expiresAtMs() == other.expiresAtMs()
+                                && one.contentType().equals(other.contentType())
+                                && Arrays.equals(one.value(), other.value())));
+    }
+
+    /** The write that adds a further one of the {@link #values} as a sibling, if it is sent with an empty context. */
+    public static Operation.Write beside(Sibling value) {
+        return value.kind() == Kind.TOMBSTONE
+                ? new Operation.Delete(Condition.NONE)
+                : new Operation.Put(value.kind(), value.contentType(), value.value(), expiry(value), Condition.NONE);
+    }
+
     /** Whether a write that failed so is sent again. Any other failure lies with the key. */
     public static boolean isPassing(ClientReply.Failed failed) {
         return switch (failed.code()) {
@@ -102,7 +174,7 @@ public final class Rewrite {
     }
 
     /**
-     * Plans the write of the newest value of a key of the backup.
+     * Plans the write of the first value of a key of the backup.
      *
      * @param pages of the key's slot in the backup; gives no bytes for one that does not exist
      */
@@ -168,7 +240,10 @@ public final class Rewrite {
     }
 
     private Operation.Put put(Sibling value, byte[] bytes) {
-        Expiry expiry = value.expiresAtMs() == 0 ? Expiry.NEVER : new Expiry.At(value.expiresAtMs());
-        return new Operation.Put(value.kind(), value.contentType(), bytes, expiry, condition);
+        return new Operation.Put(value.kind(), value.contentType(), bytes, expiry(value), condition);
+    }
+
+    private static Expiry expiry(Sibling value) {
+        return value.expiresAtMs() == 0 ? Expiry.NEVER : new Expiry.At(value.expiresAtMs());
     }
 }

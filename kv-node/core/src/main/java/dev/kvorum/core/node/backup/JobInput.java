@@ -6,6 +6,7 @@ import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.StoredRange;
+import dev.kvorum.core.backup.job.Findings;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.Bootstrap;
@@ -69,7 +70,11 @@ public sealed interface JobInput {
     record NotCut(long task, CutResult.Refused why) implements Result {}
 
     /** The range is rehearsed or restored, except for {@code unfit} keys and those that were {@code kept}. */
-    record RangeRead(long task, long keys, long bytes, long unfit, long kept) implements Result {}
+    record RangeRead(long task, long keys, long bytes, long unfit, long kept, Findings findings) implements Result {
+        public RangeRead(long task, long keys, long bytes, long unfit, long kept) {
+            this(task, keys, bytes, unfit, kept, Findings.NONE);
+        }
+    }
 
     /** The authority has not answered the command. */
     record Unanswered(long task) implements Result {}

@@ -16,11 +16,13 @@ import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.job.Subject;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -154,11 +156,20 @@ final class Lead {
                     Setback.BUCKET_UNKNOWN, "backup " + heading.ref().id() + " has no bucket " + keys.bucket()));
             return;
         }
+        if (keys != null && named(desk.state().buckets(), keys.into()).isEmpty()) {
+            BucketSettings source = named(manifest.buckets(), keys.bucket()).orElseThrow();
+            submit(new JobChange.Declare(job().id(), source, desk.seen().clusterMs()));
+            return;
+        }
         var subject = new Subject(heading.ref(), Objects.requireNonNullElse(heading.parent(), ""), heading.sequence());
         submitOpen(
                 basis,
                 subject,
                 manifest.ranges().stream().map(StoredRange::slots).toList());
+    }
+
+    private static Optional<BucketSettings> named(List<BucketSettings> buckets, String name) {
+        return buckets.stream().filter(bucket -> bucket.name().equals(name)).findFirst();
     }
 
     private void openDeletion(long basis, Shelf shelf) {

@@ -1,6 +1,7 @@
 package dev.kvorum.core.node.backup;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.job.Findings;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Works through this node's ranges of one job. The next begins as soon as one ends; reports follow in batches. */
 final class Ranges {
@@ -50,6 +52,7 @@ final class Ranges {
     private long reportedAtMs;
     private boolean wasReportLost;
     private boolean hasAdvanced;
+    private Findings found = Findings.NONE;
 
     Ranges(Desk desk, Assignment assignment, OwnCuts cuts) {
         this.desk = desk;
@@ -165,18 +168,27 @@ final class Ranges {
                 onDone(new RangeReport(
                         range, clientKeys, stored.storedBytes(), extent == Extent.WHOLE ? 0 : 1, stored.attempt()));
             }
-            case JobInput.RangeRead(var _, long keys, long bytes, long unfit, long kept) ->
+            case JobInput.RangeRead(var _, long keys, long bytes, long unfit, long kept, var findings) ->
                 onDone(new RangeReport(
                         range,
                         keys,
                         bytes,
                         unfit,
-                        desk.state().features().contains(Feature.RESTORE_NOTES) ? kept + 1 : 0));
+                        desk.state().features().contains(Feature.RESTORE_NOTES) ? kept + 1 : 0,
+                        toReport(findings)));
             case JobInput.NotCut(var _, var why) -> onRefused(range, why);
             case JobInput.Failed(var _, var failure) -> onFailed(range, failure);
             case JobInput.Done _, JobInput.Unanswered _, JobInput.Listed _, JobInput.Checked _ ->
                 throw new IllegalArgumentException(result + " is no result of a range");
         }
+    }
+
+    /** Only this node's first examples are reported, so that a report of many ranges fits into one command. */
+    private @Nullable Findings toReport(Findings ofRange) {
+        Findings needed = ofRange.beyond(found);
+        found = found.plus(ofRange);
+        boolean isRestore = assignment.job().kind() == JobOrder.Kind.RESTORE;
+        return isRestore && desk.state().features().contains(Feature.CHANGE_LOG) ? needed : null;
     }
 
     private void onDone(RangeReport done) {

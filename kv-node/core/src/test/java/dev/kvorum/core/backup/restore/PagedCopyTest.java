@@ -65,7 +65,7 @@ class PagedCopyTest {
             redis.store.clear();
             int[] left = {before};
             assertThat(copy(Existing.KEEP, () -> redis.call(left[0]-- == 0 ? "INCR" : "GET", "list")))
-                    .isEqualTo(RestoreCounts.KEPT);
+                    .isEqualTo(RestoreCounts.ofDifferent(key));
             assertThat(liveObjects()).isOne();
         }
     }
@@ -85,8 +85,8 @@ class PagedCopyTest {
     void aCollectionThatLacksAPageIsNamed() {
         backup.keySet().removeIf(Key::isHidden);
 
-        assertThat(((Rewrite.Skipped) plan(Existing.KEEP)).tally().examples())
-                .containsExactly("list (the collection is damaged or lacks a page)");
+        assertThat(((Rewrite.Skipped) plan(Existing.KEEP)).tally().unfit().examples())
+                .containsExactly("'list' (the collection is damaged or lacks a page)");
     }
 
     @Test

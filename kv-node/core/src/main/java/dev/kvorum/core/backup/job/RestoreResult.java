@@ -1,0 +1,94 @@
+package dev.kvorum.core.backup.job;
+
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.job.Findings.Finding;
+import dev.kvorum.core.backup.job.Findings.Kind;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * Words what a restore into a running cluster has not brought back, and what to try instead. The text is part of the
+ * authority's state, so other words need a new feature level.
+ */
+final class RestoreResult {
+    private static final String EARLIER = "choose an earlier state with --at or --before";
+
+    private final Job job;
+    private final JobOrder.Selection keys;
+    private final long kept;
+    private final Findings findings;
+    private final List<String> parts = new ArrayList<>();
+
+    private RestoreResult(Job job, JobOrder.Selection keys, Collection<RangeReport> reports) {
+        this.job = job;
+        this.keys = keys;
+        this.kept = reports.stream().mapToLong(report -> report.attempt() - 1).sum();
+        this.findings = RangeReport.findingsOf(reports);
+    }
+
+    /** All reports must have findings. */
+    static Setback of(Job job, JobOrder.Selection keys, Collection<RangeReport> reports) {
+        return new RestoreResult(job, keys, reports).toSetback();
+    }
+
+    private Setback toSetback() {
+        boolean isEmpty = job.tally().keys() + kept + count(Kind.UNFIT) + count(Kind.EXPIRED) == 0;
+        tell(Kind.UNFIT, "keys do not fit the bucket");
+        tellOfKeptKeys();
+        if (isEmpty) {
+            String prefix = keys.prefix().isEmpty() ? "" : " with the prefix " + keys.prefix();
+            parts.add("no key was restored, because the backup has no key" + prefix + " in bucket " + keys.bucket());
+            parts.add("if they were deleted before it, " + EARLIER);
+        } else if (isOfLatestBackup()) {
+            parts.add("this is the latest backup, so if it was taken after the mistake, " + EARLIER);
+        }
+        tell(Kind.EXPIRED, "keys have expired since, and were not restored");
+        tell(Kind.FLATTENED, "keys had siblings, of which this bucket takes only the newest");
+        tell(Kind.LIBRARY_SKIPPED, "function libraries were not restored");
+        tell(Kind.LIBRARY_LOADED, "function libraries were restored");
+        if (!isEmpty && (keys.overwrites() || keys.into().equals(keys.bucket()))) {
+            parts.add("keys that the backup lacks were not deleted");
+        }
+        return parts.isEmpty() ? Setback.NONE : new Setback(code(isEmpty), String.join("; ", parts));
+    }
+
+    private void tellOfKeptKeys() {
+        Finding different = findings.of(Kind.DIFFERENT);
+        if (different.count() > 0) {
+            parts.add("NOT all data is back: " + kept + " keys exist already, and were kept, and " + different.count()
+                    + " of them differ from the backup" + examples(different));
+            parts.add("restore --into a new bucket, or stop the writers and add --overwrite");
+        } else if (kept > 0) {
+            parts.add(kept + " keys exist already, with the same values");
+        }
+    }
+
+    private boolean isOfLatestBackup() {
+        return job.order().backup().equals(Catalogue.LATEST) && job.order().beforeMs() == JobOrder.ANY_TIME;
+    }
+
+    private void tell(Kind kind, String what) {
+        if (count(kind) > 0) {
+            parts.add(count(kind) + " " + what + examples(findings.of(kind)));
+        }
+    }
+
+    private long count(Kind kind) {
+        return findings.of(kind).count();
+    }
+
+    /** A support bundle finds the names in a log by the words before them. */
+    private static String examples(Finding finding) {
+        return finding.examples().isEmpty() ? "" : ", for example " + String.join(", ", finding.examples());
+    }
+
+    private String code(boolean isEmpty) {
+        if (count(Kind.UNFIT) > 0) {
+            return Setback.KEYS_UNFIT;
+        } else if (isEmpty) {
+            return Setback.NONE_MATCHED;
+        }
+        return kept > 0 ? Setback.KEYS_KEPT : Setback.NOTED;
+    }
+}

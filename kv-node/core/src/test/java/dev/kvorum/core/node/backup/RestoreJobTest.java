@@ -1,0 +1,102 @@
+package dev.kvorum.core.node.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.backup.job.Findings;
+import dev.kvorum.core.backup.job.Job;
+import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** How a restore gets its bucket, and what the authority keeps of its findings. */
+class RestoreJobTest {
+    private final Runners nodes = new Runners();
+    private String backup = "";
+
+    @BeforeEach
+    void backUp() {
+        backup = nodes.run(JobOrder.backup("first")).id();
+    }
+
+    @Test
+    void whileOlderNodesMayRunNoBucketIsCreatedAndTheResultKeepsItsWords() {
+        nodes.cluster.enable(Feature.RESTORE_NOTES);
+        assertThat(nodes.change(new JobChange.Ask("id", restoreInto("copy"), 1)))
+                .isInstanceOf(CommandResult.Refused.class);
+
+        keepOneKeyOfEachRange(-1);
+        assertThat(nodes.run(restoreInto("default")).setback().message())
+                .isEqualTo("8 keys exist already, and were kept");
+    }
+
+    @Test
+    void aCancelledRestoreCreatesNoBucket() {
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        String id = nodes.ask(restoreInto("copy"));
+        nodes.change(new JobChange.Fail(id, Setback.cancelled("by a test"), 1));
+
+        nodes.change(new JobChange.Declare(id, BucketSettings.named("default"), 2));
+
+        assertThat(nodes.cluster.state.buckets())
+                .noneMatch(bucket -> bucket.name().equals("copy"));
+    }
+
+    @Test
+    void aRestoreFailsIfItsBucketIsRefused() {
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        for (int number = 0; number < AuthorityState.MAX_BUCKETS; number++) {
+            nodes.apply(new Command.DeclareBucket(BucketSettings.named("other-" + number)));
+        }
+
+        Job job = nodes.run(restoreInto("copy"));
+
+        assertThat(job.phase()).isEqualTo(Job.Phase.FAILED);
+        assertThat(job.setback().message()).contains("bucket copy cannot be created", "buckets already");
+    }
+
+    @Test
+    void theAuthorityCountsAllFindingsButKeepsOnlyTheFirstNames() {
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        keepOneKeyOfEachRange(0);
+        String id = nodes.run(restoreInto("copy")).id();
+        assertThat(nodes.jobs().reports().values())
+                .hasSize(7)
+                .flatMap(report -> report.findings() == null
+                        ? List.of()
+                        : report.findings().of(Findings.Kind.DIFFERENT).examples())
+                .hasSize(5);
+
+        keepOneKeyOfEachRange(-1);
+        nodes.restartAll();
+        nodes.pass(10);
+
+        assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
+        assertThat(nodes.job(id).setback().message())
+                .containsPattern("8 of them differ from the backup, for example ('key', ){4}'key'; ");
+    }
+
+    /** The range that begins with this slot never ends. */
+    private void keepOneKeyOfEachRange(int stuckSlot) {
+        nodes.fault = (_, task) -> {
+            if (!(task instanceof JobEffect.ReadRange read)) {
+                return null;
+            }
+            return read.slots().first() == stuckSlot
+                    ? new JobInput.Advanced(task.task(), 1)
+                    : new JobInput.RangeRead(task.task(), 0, 0, 0, 1, Findings.one(Findings.Kind.DIFFERENT, "'key'"));
+        };
+    }
+
+    private JobOrder restoreInto(String bucket) {
+        var keys = new JobOrder.Selection("default", "", bucket, false);
+        return new JobOrder(JobOrder.Kind.RESTORE, "undo", false, backup, JobOrder.ANY_TIME, keys);
+    }
+}
