@@ -49,6 +49,13 @@ spec:
           spec:
             description: "The desired state. The operator never changes it."
             properties:
+              at:
+                description: "Restores the last recovery point up to this time, such\
+                  \ as 2027-01-05T09:00:00Z or 2027-01-05 10:00 Europe/Berlin, or\
+                  \ with latest the newest. Needs the KVCluster's backup.continuous."
+                maxLength: 128
+                minLength: 1
+                type: "string"
               backup:
                 default: "latest"
                 description: "A backup ID, or latest for the newest completed backup."
@@ -85,7 +92,9 @@ spec:
                 - "Overwrite"
                 type: "string"
               into:
-                description: "The existing bucket to restore into. Defaults to bucket."
+                description: "The bucket to restore into. Defaults to bucket. Another\
+                  \ bucket is created if it does not exist, with the settings that\
+                  \ bucket has in the backup, except for its database number."
                 maxLength: 63
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
@@ -104,6 +113,9 @@ spec:
             - message: "before cannot be combined with a backup ID; remove one of\
                 \ them"
               rule: "!has(self.before) || self.backup == 'latest'"
+            - message: "at cannot be combined with before or a backup ID; remove one\
+                \ of them"
+              rule: "!has(self.at) || (!has(self.before) && self.backup == 'latest')"
           status:
             description: "The observed state, written by the operator."
             properties:
@@ -175,6 +187,11 @@ spec:
                 - "Partial"
                 - "Running"
                 - "Waiting"
+                type: "string"
+              point:
+                description: "For a KVRestore with at, the time of the recovery point\
+                  \ that was chosen."
+                maxLength: 64
                 type: "string"
               secondsLeft:
                 description: "Estimated seconds remaining, while the job runs."

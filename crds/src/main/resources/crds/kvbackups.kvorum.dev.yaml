@@ -142,6 +142,11 @@ spec:
                 - "Running"
                 - "Waiting"
                 type: "string"
+              point:
+                description: "For a KVRestore with at, the time of the recovery point\
+                  \ that was chosen."
+                maxLength: 64
+                type: "string"
               secondsLeft:
                 description: "Estimated seconds remaining, while the job runs."
                 type: "integer"

@@ -42,6 +42,6 @@ record StandJobs(Agent kubelet) implements JobAdmin {
     @Override
     public JobReport submit(NodeAdmin.Door door, long session, JobOrder order) {
         String kind = order instanceof JobOrder.Take ? "backup" : "restore";
-        return new JobReport("job", kind, null, "completed", "job", 0, null, 1, 1, null, null, null);
+        return new JobReport("job", kind, null, "completed", "job", 0, null, 1, 1, null, null, null, null);
     }
 }

@@ -25,6 +25,11 @@ public record JobStatus(
         @JsonPropertyDescription("The ID of the backup that is written or read.") @Size(max = 64) @Nullable
         String backup,
 
+        @JsonPropertyDescription("For a KVRestore with at, the time of the recovery point that was chosen.")
+        @Size(max = 64)
+        @Nullable
+        String point,
+
         @JsonPropertyDescription("Keys processed so far.") @Nullable
         Long keys,
 

@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = "self == oldSelf", message = "spec cannot change; create another KVRestore")
 @ValidationRule(value = BackupRules.BEFORE_RULE, message = BackupRules.BEFORE_AN_ID)
+@ValidationRule(
+        value = "!has(self.at) || (!has(self.before) && self.backup == 'latest')",
+        message = "at cannot be combined with before or a backup ID; remove one of them")
 public record KVRestoreSpec(
         @JsonPropertyDescription("The KVCluster in the same namespace, as {name: demo} or just demo.")
         @JsonDeserialize(using = NameOrReference.class)
@@ -38,6 +41,13 @@ public record KVRestoreSpec(
         @Nullable
         String before,
 
+        @JsonPropertyDescription(
+                "Restores the last recovery point up to this time, such as 2027-01-05T09:00:00Z or"
+                        + " 2027-01-05 10:00 Europe/Berlin, or with latest the newest. Needs the KVCluster's backup.continuous.")
+        @Size(min = 1, max = 128)
+        @Nullable
+        String at,
+
         @JsonPropertyDescription("The bucket to read from the backup.")
         @Required
         @Size(min = 1, max = 63)
@@ -47,7 +57,8 @@ public record KVRestoreSpec(
         @JsonPropertyDescription("Restores only keys with this prefix.") @Size(max = 256) @Nullable
         String prefix,
 
-        @JsonPropertyDescription("The existing bucket to restore into. Defaults to bucket.")
+        @JsonPropertyDescription("The bucket to restore into. Defaults to bucket. Another bucket is created if it does"
+                + " not exist, with the settings that bucket has in the backup, except for its database number.")
         @Size(min = 1, max = 63)
         @Pattern(BackupRules.NAME)
         @Nullable

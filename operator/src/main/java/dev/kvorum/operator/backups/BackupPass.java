@@ -120,7 +120,7 @@ public final class BackupPass {
         }
         boolean mayAsk = true;
         for (JobRequest wish : jobs.wishes().open()) {
-            Optional<JobStatus> status = jobs.statusOf(wish);
+            Optional<JobStatus> status = jobs.statusOf(wish).or(() -> wish.objection(seen, jobs.now()));
             if (status.isPresent()) {
                 attempt(() -> actor.report(wish, status.get()));
             } else if (wish.status().isEmpty()) {

@@ -133,8 +133,57 @@ class JobsTest {
         String name = "kvrestore/undo/uid-KVRestore/undo-1";
         assertThat(ground.jobs.accepted())
                 .containsExactly(
-                        new JobOrder.Restore(name, null, "2026-01-01T00:00:00Z", "orders", "eu:", "copy", "overwrite"),
+                        new JobOrder.Restore(
+                                name, null, "2026-01-01T00:00:00Z", null, "orders", "eu:", "copy", "overwrite"),
                         new JobOrder.Cancel("job-1"));
+    }
+
+    @Test
+    void aRestoreAsksForItsTimeInUtcAndShowsThePoint() {
+        demo.askRestore("at: '2026-01-01 10:00 Europe/Berlin', into: copy");
+        ground.jobs.point = "2026-01-01T08:59:57.123Z";
+        demo.end("completed", null);
+
+        String name = "kvrestore/undo/uid-KVRestore/undo-1";
+        assertThat(ground.jobs.accepted())
+                .containsExactly(new JobOrder.Restore(
+                        name, null, null, "2026-01-01T09:00:00.000Z", "orders", null, "copy", "keep"));
+        assertThat(ground.api.get(KVRestore.class, "undo").getStatus().point()).isEqualTo(ground.jobs.point);
+    }
+
+    @Test
+    void aTimeWithoutAZoneFailsTheRestore() {
+        demo.askRestore("at: '2026-01-01 10:00'");
+        ground.runUntilIdle();
+
+        assertThat(demo.restore()).isEqualTo("FAILED JobFailed");
+        assertThat(ground.api.get(KVRestore.class, "undo").getStatus().conditions())
+                .allMatch(condition -> condition.message().contains("spec.at \"2026-01-01 10:00\" has no time zone"));
+        assertThat(ground.jobs.accepted()).isEmpty();
+    }
+
+    @Test
+    void aRestoreDoesNotCreateTheBucketOfAKvUser() {
+        demo.askRestore("into: sharded-cart-0123456789abcdef");
+        ground.runUntilIdle();
+
+        assertThat(demo.restore()).isEqualTo("FAILED JobFailed");
+        assertThat(ground.jobs.accepted()).isEmpty();
+    }
+
+    @Test
+    void aRestoreWaitsForABucketThatTheSpecDeclares() {
+        ground.change("paused: true");
+        demo.askRestore("into: copy");
+        ground.runUntilIdle();
+        ground.change("paused: false\nbuckets: [{name: default}, {name: copy, mode: leader}]");
+
+        ground.passOnce();
+        assertThat(demo.restore()).isEqualTo("WAITING JobWaits");
+        assertThat(ground.jobs.accepted()).isEmpty();
+
+        ground.runUntilIdle();
+        assertThat(ground.jobs.accepted()).hasSize(1);
     }
 
     @Test

@@ -25,6 +25,7 @@ public final class FakeJobs implements JobAdmin {
     public @Nullable List<JobsReport.OtherCluster> others;
     public boolean isSurveying;
     public @Nullable String note;
+    public @Nullable String point;
 
     FakeJobs(Supplier<Instant> clock) {
         this.clock = clock;
@@ -72,7 +73,7 @@ public final class FakeJobs implements JobAdmin {
             accepted.add(order);
             String id = "job-" + accepted.size();
             long nowMs = clock.get().toEpochMilli();
-            jobs.add(new JobReport(id, kind, name, "running", id, nowMs, nowMs, 10, 100, 9L, null, null));
+            jobs.add(new JobReport(id, kind, name, "running", id, nowMs, nowMs, 10, 100, 9L, null, null, null));
             return jobs.getLast();
         });
     }
@@ -86,7 +87,7 @@ public final class FakeJobs implements JobAdmin {
         JobReport.Cause cause = code == null ? null : new JobReport.Cause(code, "at 0000-1023.sst");
         long atMs = job.askedAtMs();
         return new JobReport(
-                job.id(), job.kind(), job.name(), phase, job.backup(), atMs, atMs, 20, 200, null, cause, note);
+                job.id(), job.kind(), job.name(), phase, job.backup(), atMs, atMs, 20, 200, null, cause, note, point);
     }
 
     /** The orders that had an effect. */

@@ -6,16 +6,23 @@ import dev.kvorum.crds.backup.JobStatus;
 import dev.kvorum.crds.backup.JobStatus.Phase;
 import dev.kvorum.crds.backup.KVBackupSpec;
 import dev.kvorum.crds.backup.KVRestoreSpec;
+import dev.kvorum.crds.backup.Restore;
 import dev.kvorum.crds.status.Condition;
+import dev.kvorum.keys.backup.Times;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.jobs.JobOrder;
 import dev.kvorum.operator.node.jobs.JobReport;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.spec.Buckets;
+import dev.kvorum.operator.plan.spec.UserRedis;
+import dev.kvorum.operator.plan.step.Reason;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.client.CustomResource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -35,13 +42,48 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
         KVRestoreSpec spec = restore.getSpec();
         var order = new JobOrder.Restore(
                 jobName(restore),
-                spec.before() == null ? spec.backup() : null,
+                spec.before() == null && spec.at() == null ? spec.backup() : null,
                 spec.before(),
+                spec.at() == null || timeProblem(spec).isPresent() ? spec.at() : inUtc(spec.at()),
                 spec.bucket(),
                 spec.prefix(),
                 spec.into(),
                 spec.existing().name().toLowerCase(Locale.ROOT));
         return new JobRequest(restore, spec.cluster(), order);
+    }
+
+    private static String inUtc(String at) {
+        return at.equals(Restore.LATEST) ? at : Times.format(Times.parse(at));
+    }
+
+    private static Optional<String> timeProblem(KVRestoreSpec spec) {
+        try {
+            var _ = Optional.ofNullable(spec.at()).map(JobRequest::inUtc);
+            return Optional.empty();
+        } catch (Times.Invalid invalid) {
+            return Optional.of("spec.at " + invalid.getMessage());
+        }
+    }
+
+    /**
+     * The status of a restore that must not be asked for now. The nodes would create a missing bucket like the restored
+     * one, which may be of another kind than the KVCluster or a KVUser declares under its name.
+     */
+    public Optional<JobStatus> objection(Observed seen, Instant now) {
+        if (!(resource.getSpec() instanceof KVRestoreSpec spec)) {
+            return Optional.empty();
+        }
+        String into = Objects.requireNonNullElse(spec.into(), spec.bucket());
+        if (Buckets.fresh(seen).stream().anyMatch(bucket -> bucket.name().equals(into))) {
+            return Optional.of(heldUp(new Remark(Reason.JOB_WAITS, "waits until bucket " + into + " exists"), now));
+        }
+        boolean isHeld =
+                Buckets.statuses(seen).stream().anyMatch(bucket -> bucket.name().equals(into));
+        return timeProblem(spec)
+                .or(() -> Optional.of("there is no bucket " + into + ", and only a KVUser creates one of such a name;"
+                                + " restore into another")
+                        .filter(_ -> UserRedis.isName(into) && !isHeld))
+                .map(why -> in(Phase.FAILED, new Remark(Reason.JOB_FAILED, why), now));
     }
 
     static String jobName(HasMetadata resource) {
@@ -74,6 +116,7 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
                 job.state(),
                 job.id(),
                 job.backup(),
+                job.point(),
                 job.keys(),
                 job.bytes(),
                 job.secondsLeft(),
@@ -84,19 +127,21 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
         return in(status().map(JobStatus::phase).orElse(Phase.WAITING), why, now);
     }
 
-    /** A restore into a bucket that does not exist fails, so that it does not start by surprise months later. */
+    /** A restore whose bucket is refused as unknown fails, so that it does not start by surprise months later. */
     public JobStatus refused(NodeAdminException e, Instant now) {
         boolean mayPass = !e.isMalformed() && !e.code().equals("bucket_unknown");
         return in(mayPass ? Phase.WAITING : Phase.FAILED, Remark.of(e), now);
     }
 
     JobStatus in(Phase phase, Remark why, Instant now) {
-        JobStatus last = status().orElseGet(() -> new JobStatus(null, phase, null, null, null, null, null, List.of()));
+        JobStatus last =
+                status().orElseGet(() -> new JobStatus(null, phase, null, null, null, null, null, null, List.of()));
         return new JobStatus(
                 generation(),
                 phase,
                 last.id(),
                 last.backup(),
+                last.point(),
                 last.keys(),
                 last.bytes(),
                 null,

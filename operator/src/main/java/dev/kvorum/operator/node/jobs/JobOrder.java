@@ -12,12 +12,13 @@ public sealed interface JobOrder {
     /** Rehearses the latest backup. */
     record Rehearse(String name) implements JobOrder {}
 
-    /** Writes keys of a backup into the running cluster. It has either {@code backup} or {@code before}. */
+    /** Writes keys of a backup into the running cluster. It has one of {@code backup}, {@code before} and {@code at}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Restore(
             String name,
             @Nullable String backup,
             @Nullable String before,
+            @Nullable String at,
             String bucket,
             @Nullable String prefix,
             @Nullable String into,

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param backup the one that it writes or reads; null until {@code latest} is resolved
  * @param cause what holds it up, or why it has not completed
- * @param note why a completed restore has not written keys
+ * @param note what a completed restore has not brought back
+ * @param point the time of the recovery point that it reads, if any
  */
 public record JobReport(
         String id,
@@ -26,7 +27,8 @@ public record JobReport(
         long bytes,
         @Nullable Long secondsLeft,
         @Nullable Cause cause,
-        @Nullable String note) {
+        @Nullable String note,
+        @Nullable String point) {
 
     public static final String BACKUP = "backup";
     public static final String REHEARSAL = "rehearsal";
