@@ -3,8 +3,10 @@ package dev.kvorum.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.cli.output.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
@@ -135,9 +137,13 @@ final class CommandsIT {
     @Test
     void aReportHasNeitherSecretsNorKeysAndOverwritesNothing() throws Exception {
         kube.answers.put("GET /admin/v1/stats", "200 {'uptimeMs':7,'topKeys':[{'key':'private'}]}");
-        kube.answers.put("GET /admin/v1/jobs", "200 {'jobs':[{'kind':'restore','cause':{'message':'private'}}]}");
+        kube.answers.put(
+                "GET /admin/v1/jobs",
+                "200 {'jobs':[{'kind':'restore','cause':{'message':'private'},'note':'private'}]}");
         kube.has("kvrestores", "{'items':[{'kind':'KVRestore','spec':{'cluster':'demo','prefix':'private'}}]}");
         kube.has("pods_demo-0_log", "started\nDEBUG RedisLibrary: a script logs: private\n");
+        Files.writeString(
+                directory.resolve("pods_demo-0_log"), "kept, for example 'private'\n", StandardOpenOption.APPEND);
         Path file = directory.resolve("report.zip");
 
         assertThat(Run.of(kube.environment(), "", "report", "--file=" + file).code())
@@ -154,6 +160,47 @@ final class CommandsIT {
         assertThat(all)
                 .contains("uptimeMs", "started", "KVRestore", "logs/demo-1.log: the pod is gone")
                 .doesNotContain("private", FakeKubernetes.TOKEN, "ca.crt");
+    }
+
+    @Test
+    void pointsShowRangesGapsAndTheTimeThatUndoesAFlush() {
+        kube.answers.put("GET /admin/v1/points", """
+                200 {'ranges':[{'from':'T1','to':'T2','cluster':'a'},{'from':'T3','to':'T6','cluster':'a'}],
+                     'gaps':[{'from':'T2','to':'T3','reason':'file_missing'}],
+                     'events':[{'time':'T1','kind':'deletions','bucket':'shop','deletions':12345},
+                               {'time':'T5','before':'T4','kind':'flush','bucket':'redis','database':3}]}""");
+
+        assertThat(kube.run("backup points").out().lines().map(line -> line.replaceAll(" +", " ")))
+                .containsExactly(
+                        "FROM TO RESTORABLE",
+                        "T1 T2 yes",
+                        "T2 T3 no: a file of the log is missing",
+                        "T3 T6 yes",
+                        "",
+                        "TIME BUCKET EVENT TO UNDO IT",
+                        "T1 shop 12345 deletions no earlier point; use --before",
+                        "T5 redis flush of database 3 --at T4");
+        assertThat(Json.parse(kube.run("backup points -o json").out()).at("/events/1/before"))
+                .hasToString("\"T4\"");
+
+        kube.answers.put("GET /admin/v1/points", "200 {'ranges':[],'gaps':[],'events':[]}");
+        assertThat(kube.run("backup points").out()).contains("No point in time", "spec.backup.continuous");
+    }
+
+    @Test
+    void aRestoreNeedsOneClearTime() throws Exception {
+        Run zoneless = kube.run("restore -b a --at 2027-01-05T10:00");
+        assertThat(zoneless.code()).isEqualTo(2);
+        assertThat(zoneless.err()).contains("--at", "has no time zone");
+        assertThat(kube.run("restore -b a --at latest --before -1h").code()).isEqualTo(2);
+        assertThat(kube.run("restore 20270105T090000Z-3f9a -b a --at latest").code())
+                .isEqualTo(2);
+        assertThat(kube.written()).isEmpty();
+
+        assertThat(kube.run("restore -b a --into b --at 2027-01-05T10:00:00.5+01:00 --no-wait")
+                        .code())
+                .isZero();
+        assertThat(kube.written()).contains("{'bucket':'a','into':'b','at':'2027-01-05T09:00:00.500Z','existing'");
     }
 
     @Test

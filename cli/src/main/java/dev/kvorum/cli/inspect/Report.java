@@ -99,7 +99,7 @@ final class Report {
 
     /** A script can log any key or value, and a restore names the keys that it leaves out. */
     private static String withoutKeys(String log) {
-        return log.replaceAll("(a script logs:|keys do not fit bucket).*", "$1");
+        return log.replaceAll("(a script logs:|keys do not fit bucket|, for example(?= ')).*", "$1");
     }
 
     private String addNode(String node) {
@@ -123,9 +123,10 @@ final class Report {
     private static void strip(JsonNode node) {
         if (node instanceof ObjectNode object) {
             object.remove(LEFT_OUT);
-            // The message of a restore names keys that did not fit.
+            // The result of a restore names keys that it has not written.
             if ((Json.text(object, "kind") + Json.text(object, "involvedObject", "kind")).matches(".*[Rr]estore")) {
                 object.findParents("message").forEach(parent -> ((ObjectNode) parent).remove("message"));
+                object.remove("note");
             }
         }
         node.forEach(Report::strip);

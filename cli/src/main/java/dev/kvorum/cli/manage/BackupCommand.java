@@ -62,6 +62,15 @@ public final class BackupCommand extends JobCommand {
                 (Json.text(backup, "clusterName") + " " + Json.text(backup, "clusterId")).strip());
     }
 
+    @Command(description = "Show the times that restore --at can restore, and flushes and bursts of deletions.")
+    void points() {
+        Answer answer = connection().send(Request.admin("GET", "points").timeout(Duration.ofMinutes(2)));
+        if (answer.status() == 404) {
+            throw new FailedException("these nodes are too old for recovery points; update them");
+        }
+        terminal().show(answer.json(), RecoveryPoints::describe);
+    }
+
     @Command(description = "Test that a backup can be restored, without writing anything.")
     void rehearse(
             @Parameters(

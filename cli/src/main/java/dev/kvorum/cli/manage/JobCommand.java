@@ -28,13 +28,13 @@ abstract class JobCommand extends Subcommand {
     }
 
     /** Asks the nodes for a job. */
-    final void order(Request request, Waiting waiting) {
+    final JsonNode order(Request request, Waiting waiting) {
         JsonNode job = connection().send(request.timeout(Duration.ofMinutes(1))).json();
-        follow(job, () -> connection().admin("jobs/" + Request.escape(Json.text(job, "id"))), waiting);
+        return follow(job, () -> connection().admin("jobs/" + Request.escape(Json.text(job, "id"))), waiting);
     }
 
     /** Asks the operator for a job, with a KVBackup or a KVRestore. */
-    final void create(Kind kind, String name, ObjectNode spec, Waiting waiting) {
+    final JsonNode create(Kind kind, String name, ObjectNode spec, Waiting waiting) {
         if (!resources().cluster().path("spec").has("backup")) {
             throw new FailedException(resources().name() + " has no backup store: set its spec.backup.store");
         }
@@ -43,8 +43,13 @@ abstract class JobCommand extends Subcommand {
                         kind == Kind.KVBACKUPS ? "KVBackup" : "KVRestore",
                         name,
                         spec.put("cluster", resources().name()));
+        if (spec.has("at") && !created.path("spec").has("at")) {
+            // The API server has dropped the field, and the operator would restore the latest backup.
+            resources().delete(kind, name);
+            throw new FailedException("the KVRestore CRD is too old for --at; upgrade the chart");
+        }
         terminal().note("Created " + kind.plural() + "/" + name + ".");
-        follow(asJob(created), () -> asJob(resources().require(kind, name)), waiting);
+        return follow(asJob(created), () -> asJob(resources().require(kind, name)), waiting);
     }
 
     /** The resource's status in the form of the admin API, so that scripts need to know only one. */
@@ -68,12 +73,13 @@ abstract class JobCommand extends Subcommand {
         return job.put("phase", phase);
     }
 
-    private void follow(JsonNode begun, Supplier<JsonNode> look, Waiting waiting) {
+    private JsonNode follow(JsonNode begun, Supplier<JsonNode> look, Waiting waiting) {
         JsonNode job = waiting.returnsAtOnce || !isOpen(begun) ? begun : awaitEnd(look);
         terminal().show(job, JobCommand::describe);
         if (Json.text(job, "phase").matches("failed|partial")) {
             throw new FailedException(job.at("/cause/message").asText("it has not completed"));
         }
+        return job;
     }
 
     private JsonNode awaitEnd(Supplier<JsonNode> look) {
@@ -121,6 +127,9 @@ abstract class JobCommand extends Subcommand {
         String kind = Json.text(job, "kind");
         String subject =
                 job.hasNonNull("backup") ? (kind.equals("backup") ? " " : " of ") + Json.text(job, "backup") : "";
+        if (job.hasNonNull("point")) {
+            subject = " of the point " + Json.text(job, "point");
+        }
         String phase = Json.text(job, "phase");
         boolean hasAmounts = phase.matches("completed|partial") && !kind.equals("deletion");
         return "The " + kind + subject + (phase.equals("failed") ? " has " : " is ") + phase
