@@ -2,6 +2,7 @@ package dev.kvorum.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
@@ -20,14 +21,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Applies the example for production once, and tests who can use that cluster and what its traffic shows. */
 @Needs(Ability.POD_NETWORK)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ClosedClusterE2E {
 
     private static final List<String> REDIS_WAYS = List.of(
@@ -214,6 +219,17 @@ class ClosedClusterE2E {
                     .hasMessageContaining("tls_required");
         }
         SecuredCluster.await().until(() -> capture.contains("sent in plain"));
+    }
+
+    /** Comes last, because it adds buckets and backups to the cluster. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void aFlushIsUndoneWithTheSameSecret(@TempDir Path directory) throws IOException {
+        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        try (var s3 = new S3Server(directory, ground.addresses(cluster.name()).getFirst());
+                var scene = new UndoneFlush(cluster, s3)) {
+            scene.run();
+        }
     }
 
     private RedisTalk logIn(String address) throws IOException {

@@ -34,10 +34,17 @@ final class S3Server implements AutoCloseable {
     private Process process;
 
     S3Server(Path directory, Ground ground) throws IOException {
+        this(
+                directory,
+                ground.read("{.items[*].status.podIP}", "pods", "-n", "kvorum-system")
+                        .strip()
+                        .split(" ", -1)[0]);
+    }
+
+    S3Server(Path directory, String podAddress) throws IOException {
         this.directory = directory;
         Files.createDirectories(directory.resolve("backups"));
-        String pod = ground.read("{.items[*].status.podIP}", "pods", "-n", "kvorum-system");
-        address = Node.addressOfTestsFor(pod.strip().split(" ", -1)[0]);
+        address = Node.addressOfTestsFor(podAddress);
         try (ServerSocket free = new ServerSocket(0, 0, address)) {
             port = free.getLocalPort();
         }

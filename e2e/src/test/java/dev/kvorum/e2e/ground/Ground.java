@@ -29,6 +29,9 @@ public interface Ground extends AutoCloseable {
 
     Shell.Result kubectl(String... arguments);
 
+    /** Runs the command {@code kvorum} of this checkout against this cluster. */
+    Shell.Result kvorum(String... arguments);
+
     /** Runs kubectl, which must succeed, and returns its standard output. */
     default String run(String... arguments) {
         return kubectl(arguments).outOrFail();

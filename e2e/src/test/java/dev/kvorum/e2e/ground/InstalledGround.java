@@ -60,6 +60,15 @@ interface InstalledGround extends Ground {
         return cli().run(arguments);
     }
 
+    /** The first call may have to build the command. */
+    @Override
+    default Shell.Result kvorum(String... arguments) {
+        return Shell.of(home().resolve("kvorum").toString())
+                .arguments(arguments)
+                .arguments("--kubeconfig", cli().kubeconfig().toString())
+                .runWithin(Duration.ofMinutes(5));
+    }
+
     @Override
     default PortForward forward(String namespace, String target) {
         return PortForward.open(cli(), FORWARDED, List.of("-n", namespace, target, "8080", "6379"));

@@ -66,6 +66,11 @@ public final class StandInGround implements Ground {
         return new Kubectl(home.resolve(".kvorum/kubeconfig")).run(arguments);
     }
 
+    @Override
+    public Shell.Result kvorum(String... arguments) {
+        return launcher(arguments);
+    }
+
     private Shell command(String... arguments) {
         return Shell.of(home + "/kvorum").arguments(arguments).environment(Map.of("NO_COLOR", "1"));
     }
