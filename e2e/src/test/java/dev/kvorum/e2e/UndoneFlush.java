@@ -55,7 +55,7 @@ final class UndoneFlush implements AutoCloseable {
 
     void run() throws IOException {
         ground.run("wait", "kvuser/app", "--for=condition=Ready", "--timeout=2m");
-        ground.run("wait", "kvc/" + cluster.name(), "--for=condition=BackedUp", "--timeout=3m");
+        ground.run("wait", "kvc/" + cluster.name(), "--for=condition=Archiving", "--timeout=3m");
         JsonNode secret = ground.get("secret/app-kvuser").path("data");
         Binding app = cluster.binding("app");
         fill(app);
