@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +88,22 @@ public final class Archive implements AutoCloseable {
                                 .findFirst()
                                 .stream())
                 .toList();
+    }
+
+    /** The change log of one cluster. It needs no closing, and is of no use once this archive is closed. */
+    public LogArchive log(String clusterId) {
+        return new LogArchive(clusterId, carrier, () -> backupIds(clusterId));
+    }
+
+    /** Those that have a manifest, also an unreadable one. */
+    private Set<String> backupIds(String clusterId) {
+        List<BackupRef> refs = store.list("").directories().stream()
+                .filter(directory -> BackupRef.clusterOf(directory).equals(Optional.of(clusterId)))
+                .flatMap(directory -> refs(directory).stream())
+                .toList();
+        return each(refs, ref -> entry(ref).isEmpty() ? Stream.<String>empty() : Stream.of(ref.id())).stream()
+                .flatMap(Function.identity())
+                .collect(Collectors.toSet());
     }
 
     private List<BackupRef> refs(String directory) {
@@ -240,7 +257,7 @@ public final class Archive implements AutoCloseable {
         });
     }
 
-    private static <T, R> List<R> each(Collection<T> inputs, Function<T, R> request) {
+    static <T, R> List<R> each(Collection<T> inputs, Function<T, R> request) {
         return inputs.stream().gather(Gatherers.mapConcurrent(AT_ONCE, request)).toList();
     }
 

@@ -9,6 +9,8 @@ import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.Merge;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.clear.ClearMarks;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
@@ -63,22 +65,22 @@ public final class Chain implements AutoCloseable {
      * @param wallMs keys that are dead at this time of the cluster's clock are left out
      */
     public Written write(BackupRef child, SlotRange slots, SlotExport export, long wallMs, Pacing pacing) {
-        return write(child, slots, export, wallMs, ClearMarks.NONE, null, pacing);
+        var cut = new CutResult.Taken(CutOrder.Extent.WHOLE, wallMs, ClearMarks.NONE);
+        return write(child, slots, export, cut, null, pacing);
     }
 
     /**
      * Also leaves out what an earlier attempt holds. The range then restores exactly the export, but needs the files
      * of both attempts.
      *
-     * @param marks the values that these hide count as expired
+     * @param cut of which the export is the snapshot
      * @param earlier of the same child and slots, from any snapshot
      */
     public Written write(
             BackupRef child,
             SlotRange slots,
             SlotExport export,
-            long wallMs,
-            ClearMarks marks,
+            CutResult.Taken cut,
             @Nullable StoredRange earlier,
             Pacing pacing) {
         var meter = new Meter(pacing);
@@ -88,7 +90,7 @@ public final class Chain implements AutoCloseable {
                     earlier == null ? index.touching(slots) : List.of(new ChainIndex.Part(child, List.of(earlier)));
             LiveHashes held = parts.isEmpty() ? new LiveHashes() : hashes(parts.getFirst(), slots, memory, meter);
             return new RangeWriting(child, slots, carrier, scratch, meter)
-                    .write(export, held, earlier == null ? List.of() : earlier.attempts(), wallMs, marks);
+                    .write(export, held, earlier == null ? List.of() : earlier.attempts(), cut);
         } catch (IOException | UncheckedIOException | MalformedException failure) {
             throw nodeDisk(failure);
         }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ManifestJson {
 
     @FunctionalInterface
-    private interface Element<T> {
+    interface Element<T> {
         void write(T value, JsonGenerator out) throws IOException;
     }
 
@@ -77,7 +77,7 @@ final class ManifestJson {
                 in.at("partial").getBooleanValue());
     }
 
-    private static void writeBucket(BucketSettings bucket, JsonGenerator out) throws IOException {
+    static void writeBucket(BucketSettings bucket, JsonGenerator out) throws IOException {
         out.writeStringField("name", bucket.name());
         out.writeStringField("mode", bucket.mode().toString());
         out.writeStringField("conflict", bucket.conflict().toString());
@@ -102,7 +102,7 @@ final class ManifestJson {
         }
     }
 
-    private static BucketSettings readBucket(SealedJson in, int featureLevel) throws IOException {
+    static BucketSettings readBucket(SealedJson in, int featureLevel) throws IOException {
         return new BucketSettings(
                 in.text("name"),
                 BucketSettings.Mode.parse(in.text("mode")),
@@ -142,13 +142,18 @@ final class ManifestJson {
         out.writeNumberField("highestHlc", range.contents().highestHlc());
         out.writeStringField("keyId", range.keyId());
         writeList("files", range.files(), ManifestJson::writeFile, out);
-        if (!range.earlier().isEmpty()) {
+        if (!range.earlier().isEmpty() || range.horizonMs() != 0) {
             writeList("earlier", range.earlier(), ManifestJson::writeRange, out);
+        }
+        if (range.horizonMs() != 0) {
+            out.writeNumberField("horizonMs", range.horizonMs());
         }
     }
 
     static StoredRange readRange(SealedJson in) throws IOException {
-        return readAttempt(in).withEarlier(in.lastList("earlier", ManifestJson::readAttempt));
+        return readAttempt(in)
+                .withEarlier(in.lastList("earlier", ManifestJson::readRange))
+                .withHorizon(in.lastNumber("horizonMs"));
     }
 
     private static StoredRange readAttempt(SealedJson in) throws IOException {
@@ -161,10 +166,14 @@ final class ManifestJson {
                         in.number("bytes"),
                         in.number("highestHlc")),
                 in.text("keyId"),
-                in.list("files", file -> new StoredFile(readSlots(file), file.number("size"), file.text("sha256"))));
+                in.list("files", ManifestJson::readFile));
     }
 
-    private static void writeFile(StoredFile file, JsonGenerator out) throws IOException {
+    static StoredFile readFile(SealedJson in) throws IOException {
+        return new StoredFile(readSlots(in), in.number("size"), in.text("sha256"));
+    }
+
+    static void writeFile(StoredFile file, JsonGenerator out) throws IOException {
         writeSlots(file.slots(), out);
         out.writeNumberField("size", file.sizeBytes());
         out.writeStringField("sha256", file.sha256());
@@ -179,7 +188,7 @@ final class ManifestJson {
         return new SlotRange(in.at("first").getIntValue(), in.at("last").getIntValue() + 1);
     }
 
-    private static <T> void writeList(String field, List<T> values, Element<T> element, JsonGenerator out)
+    static <T> void writeList(String field, List<T> values, Element<T> element, JsonGenerator out)
             throws IOException {
         out.writeArrayFieldStart(field);
         for (T value : values) {

@@ -8,6 +8,7 @@ import dev.kvorum.core.backup.catalogue.LiveHashes;
 import dev.kvorum.core.backup.catalogue.StoredFile;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.clear.ClearMarks;
+import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.storage.transfer.ExportStep;
@@ -48,14 +49,14 @@ final class RangeWriting {
     }
 
     /** @param held the sum of the hash lists of the parent's chain and of the earlier attempts */
-    Chain.Written write(SlotExport export, LiveHashes held, List<StoredRange> earlier, long wallMs, ClearMarks marks)
+    Chain.Written write(SlotExport export, LiveHashes held, List<StoredRange> earlier, CutResult.Taken cut)
             throws IOException {
         Path hashes = scratch.newFile(0);
         Contents contents;
         long clientKeys;
         try (var list = new HashList(hashes)) {
-            var increment = new Increment(held, wallMs, list);
-            writePieces(export, marks, increment);
+            var increment = new Increment(held, cut, list);
+            writePieces(export, cut.marks(), increment);
             contents = increment.finish();
             clientKeys = increment.clientKeys();
         }
@@ -63,7 +64,7 @@ final class RangeWriting {
             files.addFirst(upload(0, hashes, slots));
         }
         meter.tell();
-        StoredRange range = range(contents).withEarlier(earlier);
+        StoredRange range = range(contents).withEarlier(earlier).withHorizon(cut.horizonMs());
         carrier.put(note(backup, slots, attempt), ManifestJson.write(range));
         return new Chain.Written(range, clientKeys);
     }

@@ -127,6 +127,11 @@ final class SealedJson {
         return seek(field) ? parser.getText() : "";
     }
 
+    /** A number that may follow a {@link #lastList}; 0 if the writer has left it out, or both. */
+    long lastNumber(String field) throws IOException {
+        return parser.currentToken() != JsonToken.END_OBJECT && seek(field) ? parser.getLongValue() : 0;
+    }
+
     private boolean seek(String field) throws IOException {
         for (String next = parser.nextFieldName(); next != null; next = parser.nextFieldName()) {
             parser.nextToken();

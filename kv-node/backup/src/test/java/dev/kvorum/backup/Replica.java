@@ -7,6 +7,8 @@ import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.clear.ClearMarks;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
@@ -138,7 +140,7 @@ final class Replica implements AutoCloseable {
                 try (SlotExport export = storage.transfers().export(slots)) {
                     StoredRange earlier = finished.furthest(slots).orElse(null);
                     Chain.Written written =
-                            chain.write(heading.ref(), slots, export, 0, ClearMarks.NONE, earlier, FREELY);
+                            chain.write(heading.ref(), slots, export, new CutResult.Taken(CutOrder.Extent.WHOLE, 0, ClearMarks.NONE), earlier, FREELY);
                     attempts.put(slots, written.range().attempt());
                 }
             }

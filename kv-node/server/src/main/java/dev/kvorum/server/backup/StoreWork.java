@@ -95,8 +95,7 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         Optional<StoredRange> earlier = store.finishedBefore(backup, jointCut).furthest(slots);
         Chain.Written written = store.withChain(
                 task.backup().parentRef().orElse(null),
-                parent -> parent.write(
-                        backup, slots, export, taken.wallMs(), taken.marks(), earlier.orElse(null), errand));
+                parent -> parent.write(backup, slots, export, taken, earlier.orElse(null), errand));
         return new JobInput.Taken(task.task(), written.range(), written.clientKeys(), taken.extent());
     }
 
@@ -111,14 +110,8 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
             case CutResult.Refused why -> new JobInput.NotCut(task.task(), why);
             case CutResult.Taken taken -> {
                 try (SlotExport export = Objects.requireNonNull(cut.join().export())) {
-                    Chain.Written written = parent.write(
-                            task.backup().ref(),
-                            task.cut().slots(),
-                            export,
-                            taken.wallMs(),
-                            taken.marks(),
-                            null,
-                            errand);
+                    Chain.Written written =
+                            parent.write(task.backup().ref(), task.cut().slots(), export, taken, null, errand);
                     yield new JobInput.Taken(task.task(), written.range(), written.clientKeys(), taken.extent());
                 }
             }

@@ -1,0 +1,156 @@
+package dev.kvorum.backup;
+
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.log.LogFile;
+import dev.kvorum.core.backup.log.LogPaths;
+import dev.kvorum.core.backup.log.Point;
+import dev.kvorum.core.backup.log.PointName;
+import dev.kvorum.core.backup.log.Timeline;
+import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.storage.transfer.Scratch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Gatherers;
+
+/** One cluster's change log in a store. For any thread. All methods block, and throw {@link BackupFailure}. */
+public final class LogArchive {
+
+    private static final SecureRandom ATTEMPTS = new SecureRandom();
+    private static final Pattern GROUP = Pattern.compile("\\d{9,15}");
+    private static final Pattern NUMBERED = Pattern.compile("(\\d{12,18})_.*");
+
+    /** Two weeks have 250 groups, each of which takes one request. */
+    private static final int LISTINGS_AT_ONCE = 8;
+
+    private final LogPaths paths;
+    private final Carrier carrier;
+    private final Supplier<Set<String>> backups;
+
+    /** @param backups lists the ids of the cluster's backups */
+    LogArchive(String clusterId, Carrier carrier, Supplier<Set<String>> backups) {
+        this.paths = new LogPaths(clusterId);
+        this.carrier = carrier;
+        this.backups = backups;
+    }
+
+    /** Writes the manifest. Doing so twice does no harm. */
+    public void write(Point point) {
+        carrier.put(paths.manifest(point.name()), PointJson.write(paths.clusterId(), point));
+    }
+
+    public Point read(PointName name) {
+        String file = paths.manifest(name);
+        return SealedJson.read(
+                file,
+                carrier.store.get(file).orElseThrow(() -> BackupFailure.missing(file)),
+                in -> PointJson.read(paths.clusterId(), name, in));
+    }
+
+    /** Uploads a piece for the manifest of this number, and deletes the local file. */
+    LogFile upload(long sequence, Path piece, SlotRange slots, Scratch scratch) throws IOException {
+        long attempt = ATTEMPTS.nextLong(1, Long.MAX_VALUE);
+        return new LogFile(
+                attempt, carrier.upload(paths.file(sequence, attempt), piece, slots, scratch), carrier.keyId);
+    }
+
+    /** The manifest's files, as the {@link Carrier} downloads them. */
+    List<ListedFile> files(Point point) {
+        long sequence = point.name().sequence();
+        return point.files().stream()
+                .map(file -> new ListedFile(paths.file(sequence, file.attempt()), file.keyId(), file.stored()))
+                .toList();
+    }
+
+    /** The names of all manifests, in order. What is not named like one is ignored. */
+    public List<PointName> names() {
+        return groups().stream()
+                .gather(Gatherers.mapConcurrent(LISTINGS_AT_ONCE, this::namesIn))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Lists the cluster's backups too. One whose manifest is unreadable counts as present. */
+    public Timeline timeline() {
+        return timeline(backups.get()::contains);
+    }
+
+    /** @param hasBackup as for {@link Timeline} */
+    public Timeline timeline(Predicate<String> hasBackup) {
+        return new Timeline(names(), hasBackup);
+    }
+
+    private List<Long> groups() {
+        return carrier.store.list(paths.root()).directories().stream()
+                .filter(GROUP.asMatchPredicate())
+                .map(Long::parseLong)
+                .sorted()
+                .toList();
+    }
+
+    private List<PointName> namesIn(long group) {
+        return carrier.store.list(paths.pointsOf(group)).fileSizes().keySet().stream()
+                .flatMap(name -> PointName.parse(name).stream())
+                .filter(name -> name.sequence() / LogPaths.GROUP_SIZE == group)
+                .toList();
+    }
+
+    /**
+     * Deletes the manifests and files that lie before {@code keepFrom}, and that no point since {@code sinceMs} needs.
+     * A group's manifests go before its files, so a crash leaves no manifest that lacks any.
+     *
+     * @return how many manifests it has deleted
+     */
+    public long prune(long keepFrom, long sinceMs, Pacing pacing) {
+        var meter = new Meter(pacing);
+        Set<String> present = backups.get();
+        List<Long> groups = groups();
+        long end = Math.min(keepFrom, firstNeeded(groups, present, sinceMs, meter));
+        long deleted = 0;
+        for (long group : groups) {
+            if (group * LogPaths.GROUP_SIZE < end) {
+                deleted += deleteBefore(end, paths.pointsOf(group), pacing);
+                deleteBefore(end, paths.filesOf(group), pacing);
+            }
+        }
+        return deleted;
+    }
+
+    /** A later point never has an earlier base, so the first that is wanted decides, and later groups stay unlisted. */
+    private long firstNeeded(List<Long> groups, Set<String> present, long sinceMs, Meter meter) {
+        List<PointName> names = new ArrayList<>();
+        for (long group : groups) {
+            meter.tell();
+            List<PointName> more = namesIn(group);
+            names.addAll(more);
+            if (more.stream().anyMatch(name -> name.timeMs() >= sinceMs)) {
+                long first = new Timeline(names, present::contains).firstNeeded(sinceMs);
+                if (first != Long.MAX_VALUE) {
+                    return first;
+                }
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    private int deleteBefore(long end, String directory, Pacing pacing) {
+        List<String> names = carrier.store.list(directory).fileSizes().keySet().stream()
+                .map(NUMBERED::matcher)
+                .filter(name -> name.matches() && Long.parseLong(name.group(1)) < end)
+                .map(Matcher::group)
+                .toList();
+        return Archive.each(names, name -> {
+                    new Meter(pacing).tell();
+                    carrier.store.delete(directory + name);
+                    return name;
+                })
+                .size();
+    }
+}
