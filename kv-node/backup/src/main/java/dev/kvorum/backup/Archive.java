@@ -7,9 +7,13 @@ import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.PointRef;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.catalogue.Summary;
+import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.keys.backup.EncryptionKey;
 import dev.kvorum.keys.backup.StoreSettings;
@@ -25,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -166,6 +171,37 @@ public final class Archive implements AutoCloseable {
         return new Chain(carrier, transfers, ref == null ? Collections.emptyIterator() : manifests(ref));
     }
 
+    /** Reads the manifests of the change log from this base up to the point. */
+    public LoggedPoint point(BackupRef base, PointRef point, Pacing pacing) {
+        return new LoggedPoint(log(base.clusterId()), manifest(base), point, pacing);
+    }
+
+    /** Prepares the local copy of these keys of a point's log, for {@link Chain#upTo}. The caller closes it. */
+    public MergedLog merged(LoggedPoint point, List<SlotRange> slots, Predicate<Key> keys) {
+        return new MergedLog(point, transfers.scratch(), slots, keys);
+    }
+
+    /**
+     * Like {@link #check(BackupRef)}, and also for the log, if there is a point. Returns the backup's manifest with the
+     * buckets that are restored.
+     */
+    public Manifest checked(RestoreSource source, Pacing pacing) {
+        check(source.backup());
+        if (source.point() == null) {
+            return manifest(source.backup());
+        }
+        LoggedPoint point = point(source.backup(), source.point(), pacing);
+        point.check();
+        return point.manifest();
+    }
+
+    /** The names of the manifests in the change logs of these clusters, in order. */
+    public Map<String, List<PointName>> logs(Collection<String> clusters) {
+        Map<String, List<PointName>> logs = new TreeMap<>();
+        clusters.forEach(cluster -> logs.put(cluster, log(cluster).names()));
+        return logs;
+    }
+
     /** Lists the attempts that a running backup has finished so far. */
     public FinishedAttempts finishedAttempts(BackupRef ref) {
         return new FinishedAttempts(carrier, ref, sizes(ref).keySet());
@@ -221,16 +257,7 @@ public final class Archive implements AutoCloseable {
     /** Requires the manifest's files in the listing of its directory, and returns the names of all others. */
     private Set<String> straysAfterCheck(Manifest manifest) {
         Map<String, Long> sizes = sizes(manifest.heading().ref());
-        files(manifest).forEach(file -> {
-            Long size = sizes.remove(file.name());
-            if (size == null) {
-                throw BackupFailure.missing(file.name());
-            } else if (size != file.stored().sizeBytes()) {
-                throw BackupFailure.damaged(
-                        file.name(),
-                        "it has " + size + " bytes instead of " + file.stored().sizeBytes());
-            }
-        });
+        files(manifest).forEach(file -> file.requireSize(sizes.remove(file.name())));
         return sizes.keySet();
     }
 

@@ -16,6 +16,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.storage.transfer.ImportStep;
+import dev.kvorum.storage.transfer.ObjectVisitor;
 import dev.kvorum.storage.transfer.Scratch;
 import dev.kvorum.storage.transfer.SlotExport;
 import dev.kvorum.storage.transfer.SlotImport;
@@ -41,6 +42,7 @@ public final class Chain implements AutoCloseable {
     private final Scratch kept;
     private final ChainIndex index;
     private final Downloads downloads;
+    private @Nullable MergedLog log;
 
     /** An uploaded range. Unlike the count in its contents, {@code clientKeys} leaves hidden keys out. */
     public record Written(StoredRange range, long clientKeys) {}
@@ -96,21 +98,49 @@ public final class Chain implements AutoCloseable {
         }
     }
 
+    /** Lets later reads give the objects at the point of this log, which builds on this backup. Returns this chain. */
+    public Chain upTo(@Nullable MergedLog point) {
+        log = point;
+        return this;
+    }
+
     /**
-     * Gives each object of these slots, in the store's order. Each comes from a checked file, but that none is missing
-     * is known only on return.
+     * Gives each object of these slots, in the store's order, and without dead keys. Each comes from a checked file,
+     * but that none is missing is known only on return. All files of a log are checked before the first object.
      */
     public Contents read(SlotRange slots, BiConsumer<Key, KvObject> visitor, Pacing pacing) {
         var meter = new Meter(pacing);
-        try (Scratch scratch = transfers.scratch();
-                var memory = new TableMemory(scratch)) {
+        try {
             List<ChainIndex.Part> parts = index.touching(slots);
-            var merge = new Merge(hashes(parts.getFirst(), slots, memory, meter));
-            new RangeReading(slots, merge, downloads, scratch, meter).read(parts, visitor::accept);
-            meter.tell();
-            return merge.finish(parts.getFirst().backup());
+            List<StoredRange> ranges = parts.getFirst().ranges();
+            if (log != null) {
+                log.build(pacing);
+                var live = new LiveObjects(log.timeMs(), visitor);
+                try (var replaying = new Replaying(log, slots, ranges, live, meter)) {
+                    replaying.begin();
+                    Contents base = readStored(slots, parts, replaying, meter);
+                    replaying.finish();
+                    meter.tell();
+                    return live.contents(Math.max(base.highestHlc(), log.highestHlc(slots)));
+                }
+            } else if (ranges.stream().anyMatch(range -> range.horizonMs() != 0)) {
+                var live = new LiveObjects(index.beganMs(), visitor);
+                return live.contents(readStored(slots, parts, live, meter).highestHlc());
+            }
+            return readStored(slots, parts, visitor::accept, meter);
         } catch (IOException | UncheckedIOException failure) {
             throw nodeDisk(failure);
+        }
+    }
+
+    private Contents readStored(SlotRange slots, List<ChainIndex.Part> parts, ObjectVisitor to, Meter meter)
+            throws IOException {
+        try (Scratch scratch = transfers.scratch();
+                var memory = new TableMemory(scratch)) {
+            var merge = new Merge(hashes(parts.getFirst(), slots, memory, meter));
+            new RangeReading(slots, merge, downloads, scratch, meter).read(parts, to);
+            meter.tell();
+            return merge.finish(parts.getFirst().backup());
         }
     }
 
@@ -154,7 +184,7 @@ public final class Chain implements AutoCloseable {
         return sum.live;
     }
 
-    private static BackupFailure nodeDisk(Object why) {
+    static BackupFailure nodeDisk(Object why) {
         return new BackupFailure(BackupFailure.Code.NODE_DISK, "the node's own disk cannot be used: " + why);
     }
 

@@ -22,6 +22,8 @@ final class ChainIndex {
     private final Path file;
     private final List<BackupRef> backups = new ArrayList<>();
 
+    private long beganMs;
+
     /** Some ranges of one backup, in order. */
     record Part(BackupRef backup, List<StoredRange> ranges) {
 
@@ -50,6 +52,7 @@ final class ChainIndex {
         try (var out = new DataOutputStream(Carrier.writing(file))) {
             while (manifests.hasNext()) {
                 Manifest manifest = manifests.next();
+                beganMs = backups.isEmpty() ? manifest.heading().beganMs() : beganMs;
                 backups.add(manifest.heading().ref());
                 for (StoredRange range : manifest.ranges()) {
                     var bytes = new WireWriter();
@@ -60,6 +63,11 @@ final class ChainIndex {
                 }
             }
         }
+    }
+
+    /** Of the newest backup. */
+    long beganMs() {
+        return beganMs;
     }
 
     /** For each backup, newest first, the ranges that have any of these slots. */

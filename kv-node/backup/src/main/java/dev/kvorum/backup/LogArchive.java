@@ -1,18 +1,24 @@
 package dev.kvorum.backup;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.backup.log.Events;
 import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.LogPaths;
 import dev.kvorum.core.backup.log.Point;
 import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.backup.log.Timeline;
+import dev.kvorum.core.lane.log.Deletions;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.transfer.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -85,6 +91,49 @@ public final class LogArchive {
     /** @param hasBackup as for {@link Timeline} */
     public Timeline timeline(Predicate<String> hasBackup) {
         return new Timeline(names(), hasBackup);
+    }
+
+    /** The same from names that were listed earlier. */
+    Timeline timelineOf(List<PointName> names) {
+        return new Timeline(names, backups.get()::contains);
+    }
+
+    /** Whether the log has any file besides its manifests. */
+    public boolean hasChanges() {
+        return groups().stream().anyMatch(group -> !fileSizes(group).isEmpty());
+    }
+
+    /** By their names below the store's prefix. */
+    Map<String, Long> fileSizes(long group) {
+        Map<String, Long> sizes = new HashMap<>();
+        String directory = paths.filesOf(group);
+        carrier.store.list(directory).fileSizes().forEach((name, size) -> sizes.put(directory + name, size));
+        return sizes;
+    }
+
+    Carrier carrier() {
+        return carrier;
+    }
+
+    /** The flushes and bursts of deletions. An event whose manifest cannot be read is shown without its bucket. */
+    public List<Events.Event> events(Timeline timeline, List<BucketSettings> buckets) {
+        var events = new Events(timeline);
+        Map<PointName, List<Deletions>> read = new HashMap<>();
+        events.needed().stream()
+                .gather(Gatherers.mapConcurrent(LISTINGS_AT_ONCE, name -> Map.entry(name, deletionsOf(name))))
+                .forEach(each -> read.put(each.getKey(), each.getValue()));
+        return events.list(name -> read.getOrDefault(name, List.of()), buckets);
+    }
+
+    private List<Deletions> deletionsOf(PointName name) {
+        try {
+            return read(name).deletions();
+        } catch (BackupFailure failure) {
+            if (!Setback.of(failure).isDamage()) {
+                throw failure;
+            }
+            return List.of();
+        }
     }
 
     private List<Long> groups() {

@@ -17,7 +17,11 @@ final class Meter {
     }
 
     void count(Key key, KvObject object) {
-        untoldBytes += (long) key.bytes().length + object.sizeBytes();
+        count((long) key.bytes().length + object.sizeBytes());
+    }
+
+    void count(long bytes) {
+        untoldBytes += bytes;
         if (untoldBytes >= STEP_BYTES) {
             tell();
         }

@@ -105,9 +105,10 @@ public record BootstrapDocument(
 
         /** What is restored, as text for the status. */
         public String description() {
+            // After the backup's id, the nodes add the numbers by which they find the point.
             return point == null
                     ? "backup " + backup
-                    : "the recovery point " + point + " (backup " + backup + " and its change log)";
+                    : "the recovery point " + point + " (backup " + backup.replaceFirst("_.*", "") + " and its change log)";
         }
 
         public Origin at(long wallMs) {

@@ -50,6 +50,7 @@ public record Bootstrap(
      * The backup that the first nodes load before they accept the document.
      *
      * @param lineage the ids of the backup's ancestors, and last that of its own cluster
+     * @param backup its id, and with a recovery point also that, as {@code RestoreSource} writes them
      * @param buckets the names of the backup's buckets, by number
      * @param restoredAtMs the time of the restore, which is the least horizon of each shard; 0 while the nodes load
      */

@@ -19,6 +19,7 @@ import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.BackupView;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.json.JobJson;
+import dev.kvorum.server.json.PointsJson;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.web.Answers;
@@ -31,7 +32,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-/** The admin requests about backups and their jobs. Only those that show or delete a backup wait for the store. */
+/** The admin requests about backups and their jobs. Those that show the store or delete a backup wait for it. */
 record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Keyring keyring, BackupView store) {
     private static final int MAX_BODY_BYTES = 16 << 10;
 
@@ -83,6 +84,12 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
         RingRequests.answer(request, shelf().map(shelf -> JobJson.of(shelf.usable())));
     }
 
+    void points(HttpServerRequest request) {
+        var _ = state();
+        requireStore();
+        RingRequests.answer(request, store.points().map(PointsJson::of).recover(BackupRequests::refusal));
+    }
+
     void show(HttpServerRequest request, String id) {
         Optional<Job> unstored = state().jobs()
                 .find(id)
@@ -114,22 +121,27 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
         String id = BackupRef.idAt(nowMs, ThreadLocalRandom.current().nextLong());
         JobOrder order = orderById.apply(id);
         Command command = new ChangeJobs(new JobChange.Ask(id, order, nowMs));
-        return prepare(decisions, command)
+        return prepare(decisions, command, order.neededFeature())
                 .compose(ready -> decisions.decide(command))
                 .map(after -> shown(after.state().jobs().find(order).orElseThrow()));
     }
 
     /** Checks the command before it raises the level, because that ends the way back to an older release. */
-    private Future<?> prepare(Decisions decisions, Command command) {
+    private Future<?> prepare(Decisions decisions, Command command, Feature needed) {
         AuthorityState state = state();
         requireStore();
-        if (state.features().contains(Feature.BACKUPS)) {
+        if (state.features().contains(needed)) {
             return Future.succeededFuture();
         }
+        if (needed == Feature.CHANGE_LOG
+                && store.lineage(state.charter().clusterId()).ancestors().isEmpty()) {
+            throw new Refused(Problem.of(
+                    409, "no_point", "this cluster has never had continuous backup; restore a backup instead"));
+        }
         StateDraft raised = new StateDraft(state);
-        raised.featureLevel = Feature.BACKUPS.level();
+        raised.featureLevel = needed.level();
         Decisions.rehearse(raised.toState(), authority.authority().applied(), command);
-        return decisions.raise(Feature.BACKUPS);
+        return decisions.raise(needed);
     }
 
     /** The job may have been recorded through another node a moment ago. */

@@ -59,6 +59,7 @@ final class Routes {
             route(GET, "/admin/v1/backups/{id}", VIEW, Route::text, to -> to.backups()::show),
             route(DELETE, "/admin/v1/backups/{id}", FULL, Route::text, to -> to.backups()::delete),
             route(POST, "/admin/v1/backups/{id}/rehearsals", FULL, Route::text, to -> to.backups()::rehearse),
+            route(GET, "/admin/v1/points", VIEW, to -> to.backups()::points),
             route(POST, "/admin/v1/restores", FULL, to -> to.backups()::restore),
             route(GET, "/admin/v1/restores/{id}", VIEW, Route::text, to -> to.backups()::job),
             route(GET, "/admin/v1/jobs", VIEW, to -> to.backups()::jobs),

@@ -1,11 +1,13 @@
 package dev.kvorum.server.backup;
 
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Survey;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.log.Overview;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.backup.JobConfig;
@@ -47,6 +49,7 @@ public final class JobShell implements BackupView {
     private final Surveys surveys;
     private final HeldCuts held;
     private final Lineage.Scope scope;
+    private final SharedCall<Overview> points = new SharedCall<>(this::readPoints);
     private @Nullable JobRunner machine;
     private Jobs seen = Jobs.NONE;
     private boolean isPolling;
@@ -73,6 +76,18 @@ public final class JobShell implements BackupView {
     @Override
     public Future<Catalogue> list() {
         return threads.list();
+    }
+
+    @Override
+    public Future<Overview> points() {
+        return points.ask();
+    }
+
+    private Future<Overview> readPoints() {
+        AuthorityState state = cluster.authority().state();
+        Lineage lineage = lineage(state.charter().clusterId());
+        long keptSinceMs = node.clusterMs() - threads.logKeepMs();
+        return threads.look(archive -> Overviews.read(archive, state, lineage, keptSinceMs));
     }
 
     @Override

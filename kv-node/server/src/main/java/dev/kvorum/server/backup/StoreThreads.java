@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -53,8 +54,7 @@ final class StoreThreads {
     private String job = "";
     private String keyId = "";
     private @Nullable SharedArchive store;
-    private Future<Catalogue> listing = Future.succeededFuture();
-    private @Nullable Future<Catalogue> nextListing;
+    private final SharedCall<Catalogue> listing = new SharedCall<>(() -> look(Archive::catalogue));
 
     StoreThreads(Context context, Keyring keyring, StoreWork work) {
         this.context = context;
@@ -86,7 +86,7 @@ final class StoreThreads {
     }
 
     JobInput.Policy policy(Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {
-        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope))
+        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope, known.keepMs()))
                 .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", origin, scope));
     }
 
@@ -124,23 +124,25 @@ final class StoreThreads {
 
     /** A listing that begins after this call. All who ask during one listing share the next. */
     Future<Catalogue> list() {
-        if (listing.isComplete()) {
-            return beginListing();
-        }
-        if (nextListing == null) {
-            nextListing = listing.transform(ended -> beginListing());
-        }
-        return nextListing;
+        return listing.ask();
     }
 
-    private Future<Catalogue> beginListing() {
-        nextListing = null;
-        listing = call(() -> {
+    /** Reads from the store that the keys directory names now. */
+    <T> Future<T> look(Function<Archive, T> blocking) {
+        return call(() -> {
             try (Archive archive = work.open(keyring.backupFiles())) {
-                return archive.catalogue();
+                return blocking.apply(archive);
             }
         });
-        return listing;
+    }
+
+    /** For how long points are kept, by the keys directory as it is now. */
+    long logKeepMs() {
+        try {
+            return keyring.backupFiles().backup().map(BackupSettings::keepMs).orElse(BackupSettings.FOR_EVER_MS);
+        } catch (InvalidKeys namedByEachTask) {
+            return BackupSettings.FOR_EVER_MS;
+        }
     }
 
     <T> Future<T> call(Supplier<T> blocking) {

@@ -7,6 +7,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Contents;
 import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.Findings;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -70,6 +71,10 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 store.archive().check(backup);
                 yield new JobInput.Checked(id, store.archive().manifest(backup));
             }
+            case JobEffect.ListLogs(long id, var clusters) ->
+                new JobInput.LogsListed(id, store.archive().logs(clusters));
+            case JobEffect.CheckPoint(long id, var source) ->
+                new JobInput.Checked(id, store.archive().checked(source, errand));
             case JobEffect.WriteManifest(long id, var heading, var buckets, var attempts) -> {
                 store.archive().complete(heading, buckets, attempts);
                 yield new JobInput.Done(id);
@@ -122,17 +127,21 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
 
     private JobInput.Result read(JobEffect.ReadRange task, SharedArchive store, Chain chain, Errand errand) {
         JobOrder.Selection keys = task.selection();
+        RestoreSource source = task.source();
         if (keys == null) {
+            chain.upTo(source.point() == null ? null : store.log(source, SlotRange.ALL, _ -> true, errand));
             var clientKeys = new LongAdder();
             Contents checked = chain.read(task.slots(), (key, _) -> clientKeys.add(key.isHidden() ? 0 : 1), errand);
             return new JobInput.RangeRead(task.task(), clientKeys.sum(), checked.bytes(), 0, 0);
         }
         var existing = keys.overwrites() ? Rewrite.Existing.OVERWRITE : Rewrite.Existing.KEEP;
         byte[] prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);
-        Manifest manifest = store.manifest(task.backup());
+        Manifest manifest = store.manifest(source, errand);
         Rewrite rewrite = Rewrite.of(manifest.buckets(), keys.bucket(), prefix, keys.into(), existing);
+        chain.upTo(store.log(source, rewrite.slots(), rewrite::needs, errand));
+        long takenMs = source.point() == null ? manifest.heading().beganMs() : source.point().timeMs();
         RestoreCounts tally = new WriteBack(node, this::submit, storage.get(), largeTurn)
-                .send(chain, task.slots(), rewrite, manifest.heading().beganMs(), errand);
+                .send(chain, task.slots(), rewrite, takenMs, errand);
         Findings.Finding unfit = tally.unfit();
         if (unfit.count() > 0) {
             LOG.warn("{} keys do not fit bucket {}, such as {}", unfit.count(), keys.into(), unfit.examples());

@@ -1,5 +1,7 @@
 package dev.kvorum.server.json;
 
+import dev.kvorum.core.backup.catalogue.PointRef;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.node.Invitation;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
@@ -71,6 +73,13 @@ public final class BootstrapJson {
                 fields.text("backup"),
                 fields.texts("buckets", name -> name),
                 fields.number("restoredAtMs"));
+        PointRef point = RestoreSource.of(origin).point();
+        if (fields.has("point")) {
+            long shownMs = fields.parsed("point", PointsJson::parse);
+            if (point == null || point.timeMs() != shownMs) {
+                throw new InvalidJson("origin.point does not fit origin.backup; to choose a point, search with at");
+            }
+        }
         fields.end();
         return origin;
     }
@@ -82,7 +91,9 @@ public final class BootstrapJson {
             origin.lineage().forEach(json::value);
             json.endArray().field("backup", origin.backup()).name("buckets").beginArray();
             origin.buckets().forEach(json::value);
-            json.endArray().field("restoredAtMs", origin.restoredAtMs()).endObject();
+            json.endArray().field("restoredAtMs", origin.restoredAtMs());
+            PointsJson.point(RestoreSource.of(origin).point(), json);
+            json.endObject();
         }
     }
 

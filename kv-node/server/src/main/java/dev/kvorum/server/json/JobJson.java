@@ -48,7 +48,8 @@ public final class JobJson {
                         false,
                         text(fields, "backup", Catalogue.LATEST),
                         fields.has("before") ? fields.parsed("before", JobJson::time) : JobOrder.ANY_TIME,
-                        selection(fields)));
+                        selection(fields),
+                        PointsJson.at(fields)));
     }
 
     private static JobOrder read(byte[] body, Function<JsonFields, JobOrder> reader) {
@@ -133,6 +134,7 @@ public final class JobJson {
                 firstId(
                         job.kind() == Kind.BACKUP ? job.id() : job.order().backup(),
                         job.subject().ref().id()));
+        PointsJson.point(job.subject().point(), json);
         json.field("parent", firstId(job.subject().parent())).field("askedAtMs", job.askedAtMs());
         json.name("beganAtMs").raw(atLeast(1, job.beganAtMs()));
         json.name("endedAtMs").raw(atLeast(1, job.endedAtMs()));

@@ -1,6 +1,7 @@
 package dev.kvorum.server.json;
 
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.restore.BackupChoice;
 import dev.kvorum.core.ring.Bootstrap;
 import java.time.DateTimeException;
@@ -18,18 +19,20 @@ public final class RestoreJson {
     private RestoreJson() {}
 
     public static Named<BackupChoice> search(byte[] json) {
-        return CommandJson.read(
-                json,
-                fields -> new Named<>(
-                        name(fields),
-                        new BackupChoice(
-                                fields.has("backup") ? fields.text("backup") : Catalogue.LATEST,
-                                fields.has("before")
-                                        ? fields.parsed("before", RestoreJson::time)
-                                        : OptionalLong.empty(),
-                                fields.has("ifNone")
-                                        ? fields.parsed("ifNone", RestoreJson::ifNone)
-                                        : BackupChoice.IfNone.FAIL)));
+        return CommandJson.read(json, fields -> new Named<>(name(fields), choice(fields)));
+    }
+
+    private static BackupChoice choice(JsonFields fields) {
+        OptionalLong atMs = PointsJson.at(fields);
+        var choice = new BackupChoice(
+                fields.has("backup") ? fields.text("backup") : Catalogue.LATEST,
+                fields.has("before") ? fields.parsed("before", RestoreJson::time) : OptionalLong.empty(),
+                fields.has("ifNone") ? fields.parsed("ifNone", RestoreJson::ifNone) : BackupChoice.IfNone.FAIL,
+                atMs);
+        // The latest backup includes its log anyway.
+        return atMs.equals(OptionalLong.of(JobOrder.ANY_TIME))
+                ? new BackupChoice(choice.backup(), choice.beforeMs(), choice.ifNone())
+                : choice;
     }
 
     public static Named<Bootstrap> load(byte[] json) {

@@ -2,7 +2,6 @@ package dev.kvorum.server.restore;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
-import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.restore.Share;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.ring.Durability;
@@ -83,9 +82,9 @@ final class LoadedShards {
         }
     }
 
-    synchronized void complete(Share share, Manifest manifest) throws IOException {
+    synchronized void complete(Share share, List<Long> passedMs) throws IOException {
         requireUnsealed();
-        write(new Mark(share.content(), share.documentHash(), share.passedMs(manifest)));
+        write(new Mark(share.content(), share.documentHash(), passedMs));
     }
 
     /** Keeps the shards for good, and returns their horizons, which it has stored. Empty if the share is not loaded. */

@@ -1,8 +1,12 @@
 package dev.kvorum.server.restore;
 
 import dev.kvorum.backup.Archive;
+import dev.kvorum.backup.Pacing;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.backup.catalogue.PointRef;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.restore.BackupChoice;
 import dev.kvorum.core.backup.restore.Share;
 import dev.kvorum.core.lane.Note;
@@ -21,6 +25,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import org.rocksdb.Status;
 import org.slf4j.Logger;
@@ -88,15 +93,34 @@ public final class Loader implements RestoreControl {
 
     @Override
     public void search(String name, BackupChoice choice) {
-        begin(new Work(choice, new Status(name, Phase.SEARCHING, null, 0, 0, null)), _ -> {
+        begin(new Work(choice, new Status(name, Phase.SEARCHING, null, 0, 0, null)), work -> {
             try (Archive archive = open()) {
-                Bootstrap.Origin found = choice.in(archive.catalogue(), archive.clusterName())
-                        .map(archive::manifest)
-                        .map(Share::originOf)
+                Bootstrap.Origin found = choose(choice, archive)
+                        .map(source -> originOf(source, archive, _ -> isWanted(work)))
                         .orElse(null);
                 return new Status(name, found == null ? Phase.NONE : Phase.FOUND, found, 0, 0, null);
             }
         });
+    }
+
+    private static Optional<RestoreSource> choose(BackupChoice choice, Archive archive) {
+        Catalogue catalogue = archive.catalogue();
+        if (!choice.includesLog()) {
+            return choice.in(catalogue, archive.clusterName()).map(backup -> new RestoreSource(backup, null));
+        }
+        List<String> clusters = catalogue.backups().stream()
+                .map(each -> each.ref().clusterId())
+                .distinct()
+                .toList();
+        return choice.withLog(
+                catalogue, archive.clusterName(), archive.logs(clusters), id -> archive.log(id).hasChanges());
+    }
+
+    private static Bootstrap.Origin originOf(RestoreSource source, Archive archive, Pacing pacing) {
+        PointRef point = source.point();
+        return point == null
+                ? Share.originOf(archive.manifest(source.backup()))
+                : Share.originOf(archive.point(source.backup(), point, pacing).manifest(), point);
     }
 
     @Override
@@ -107,16 +131,13 @@ public final class Loader implements RestoreControl {
             var share = new Share(document, storage.identity().nodeId());
             if (!loaded.isComplete(share)) {
                 try (Archive archive = open()) {
-                    new ShardLoad(
-                                    storage,
-                                    loaded,
-                                    share,
-                                    () -> isWanted(work),
-                                    percent -> work.status = loading.apply(percent))
-                            .run(archive);
+                    // A repeated attempt shows the last failure until it has come further.
+                    IntConsumer onPercent = percent -> work.status =
+                            percent > work.status.percent() ? loading.apply(percent) : work.status;
+                    new ShardLoad(storage, loaded, share, () -> isWanted(work), onPercent).run(archive);
                 }
             }
-            LOG.info("this node has loaded its shards of the backup {}", share.backup());
+            LOG.info("this node has loaded its shards of the backup {}", share.source());
             return new Status(name, Phase.LOADED, origin, 100, Clock.wallMs(), null);
         });
     }

@@ -50,6 +50,10 @@ final class Backups {
         if (draft.jobs.find(ask.id()).isPresent()) {
             return new Refused(RefusalCode.STALE, "another job has the id " + ask.id() + "; ask again");
         }
+        int level = ask.order().neededFeature().level();
+        if (draft.featureLevel < level) {
+            return new Refused(RefusalCode.BUILD_TOO_OLD, "a restore to a time needs feature level " + level);
+        }
         JobOrder.Selection keys = ask.order().selection();
         if (keys != null && !has(draft, keys.into())) {
             String missing = "there is no bucket " + keys.into() + "; declare it";

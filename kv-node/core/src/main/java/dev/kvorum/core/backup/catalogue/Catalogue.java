@@ -2,15 +2,19 @@ package dev.kvorum.core.backup.catalogue;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -77,7 +81,19 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
      * @param beforeMs only backups count that began before this time of day
      */
     public Summary latestFor(String clusterName, OptionalLong beforeMs) {
-        return new Succession(this, clusterName).latest(beforeMs);
+        return latestFor(clusterName, beforeMs, Collections.emptyMap());
+    }
+
+    /** @param loggedUntilMs for each cluster whose change log holds any change, the time of its last manifest */
+    public Summary latestFor(String clusterName, OptionalLong beforeMs, Map<String, Long> loggedUntilMs) {
+        return new Succession(this, clusterName, loggedUntilMs).latest(beforeMs);
+    }
+
+    /** Tells whether the cluster has a backup of some id, with a manifest that can be read. */
+    public Predicate<String> idsOf(String clusterId) {
+        return of(clusterId).backups.stream()
+                .map(each -> each.ref().id())
+                .collect(Collectors.toCollection(TreeSet::new))::contains;
     }
 
     /** The newest completed backup of each cluster that began before this time. */

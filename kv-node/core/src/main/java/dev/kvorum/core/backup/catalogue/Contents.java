@@ -21,7 +21,7 @@ public record Contents(long keys, long hash, long bytes, long highestHlc) {
     }
 
     /** Counts one more object, which has this hash. */
-    Contents with(Key key, KvObject object, long objectHash) {
+    public Contents with(Key key, KvObject object, long objectHash) {
         return plus(new Contents(1, objectHash, (long) key.bytes().length + object.sizeBytes(), object.highestHlc()));
     }
 }

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,21 @@ public record Lineage(String clusterId, Bootstrap.@Nullable Origin origin, Scope
     /** The clusters from whose backups this one descends, oldest first. */
     public List<String> ancestors() {
         return origin == null ? List.of() : origin.lineage();
+    }
+
+    /** The ancestors, and last this cluster. */
+    public List<String> clusters() {
+        return Stream.concat(ancestors().stream(), Stream.of(clusterId)).toList();
+    }
+
+    /** Whether this point of one of the {@link #clusters} belongs to the past of this one. */
+    public boolean includes(String cluster, PointRef point) {
+        if (origin == null || cluster.equals(clusterId)) {
+            return true;
+        }
+        RestoreSource source = RestoreSource.of(origin);
+        PointRef loaded = source.backup().clusterId().equals(cluster) ? source.point() : null;
+        return point.timeMs() < origin.restoredAtMs() || (loaded != null && point.sequence() <= loaded.sequence());
     }
 
     public boolean includes(BackupRef ref) {

@@ -31,6 +31,11 @@ public record Manifest(Heading heading, List<BucketSettings> buckets, List<Store
         this(heading, buckets, ranges, "");
     }
 
+    /** The same with the buckets of a later point of the change log. */
+    public Manifest withBuckets(List<BucketSettings> later) {
+        return new Manifest(heading, later, ranges, clusterName);
+    }
+
     public Summary summary() {
         return new Summary(
                 heading,

@@ -2,6 +2,7 @@ package dev.kvorum.core.backup.catalogue;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -12,8 +13,9 @@ import java.util.stream.Collectors;
  * where they leave a doubt.
  *
  * @param name of the new cluster; may be empty
+ * @param loggedUntilMs as for {@link Catalogue#latestFor}. A young cluster may have all its data in its change log
  */
-record Succession(Catalogue all, String name) {
+record Succession(Catalogue all, String name, Map<String, Long> loggedUntilMs) {
     /** One cluster, with the backup that it offers, and the times of the first and last that the store has of it. */
     private record Writer(Summary offer, String name, long firstMs, long lastMs, boolean wasAlwaysEmpty) {
         String id() {
@@ -112,12 +114,13 @@ record Succession(Catalogue all, String name) {
 
     private Writer writer(Summary offer) {
         List<Summary> backups = all.of(offer.ref().clusterId()).backups();
+        Long loggedMs = loggedUntilMs.get(offer.ref().clusterId());
         return new Writer(
                 offer,
                 backups.getLast().clusterName(),
                 backups.getFirst().heading().beganMs(),
-                backups.getLast().heading().beganMs(),
-                backups.stream().allMatch(each -> each.contents().keys() == 0));
+                Math.max(backups.getLast().heading().beganMs(), loggedMs == null ? 0 : loggedMs),
+                loggedMs == null && backups.stream().allMatch(each -> each.contents().keys() == 0));
     }
 
     private boolean isOwn(Writer writer) {

@@ -3,9 +3,11 @@ package dev.kvorum.core.backup.job;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.ring.Checks;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Locale;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param backup the id of the backup to read or delete, or {@code latest}; empty for a backup
  * @param beforeMs {@code latest} means only backups that began before this time of day
  * @param selection null unless it is a restore
+ * @param atMs a restore takes the change log's last point up to this time; {@link #ANY_TIME} asks for the newest
  */
 public record JobOrder(
         Kind kind,
@@ -22,8 +25,14 @@ public record JobOrder(
         boolean full,
         String backup,
         long beforeMs,
-        @Nullable Selection selection) {
+        @Nullable Selection selection,
+        OptionalLong atMs) {
     public static final long ANY_TIME = Long.MAX_VALUE;
+
+    private static final int FULL = 1;
+
+    /** Only from feature level 22 on. */
+    private static final int WITH_TIME = 2;
 
     /** Stored by ordinal. */
     public enum Kind {
@@ -49,6 +58,20 @@ public record JobOrder(
                 backup,
                 "use an id like 20270105T090000Z-3f9a");
         Checks.require(isLatest || beforeMs == ANY_TIME, "backup", backup, "use either an id or before");
+        Checks.require(
+                atMs.isEmpty() || (isLatest && beforeMs == ANY_TIME),
+                "backup",
+                backup,
+                "use only one of an id, before and at");
+    }
+
+    public JobOrder(Kind kind, String name, boolean full, String backup, long beforeMs, @Nullable Selection selection) {
+        this(kind, name, full, backup, beforeMs, selection, OptionalLong.empty());
+    }
+
+    /** What all nodes must know before they get this order. */
+    public Feature neededFeature() {
+        return atMs.isPresent() ? Feature.CHANGE_LOG : Feature.BACKUPS;
     }
 
     /** A backup that is incremental if it can be. */
@@ -67,22 +90,27 @@ public record JobOrder(
 
     static JobOrder read(WireReader in) {
         Kind kind = in.getEnum(Kind.values());
+        String name = in.getText();
+        int flags = in.getByte();
         return new JobOrder(
                 kind,
-                in.getText(),
-                in.getByte() != 0,
+                name,
+                (flags & FULL) != 0,
                 in.getText(),
                 in.getLong(),
                 kind == Kind.RESTORE
                         ? new Selection(in.getText(), in.getText(), in.getText(), in.getByte() != 0)
-                        : null);
+                        : null,
+                (flags & WITH_TIME) == 0 ? OptionalLong.empty() : OptionalLong.of(in.getLong()));
     }
 
     void write(WireWriter out) {
-        out.putEnum(kind).putText(name).putByte(full ? 1 : 0).putText(backup).putLong(beforeMs);
+        out.putEnum(kind).putText(name).putByte((full ? FULL : 0) | (atMs.isPresent() ? WITH_TIME : 0));
+        out.putText(backup).putLong(beforeMs);
         if (selection != null) {
             out.putText(selection.bucket()).putText(selection.prefix()).putText(selection.into());
             out.putByte(selection.overwrites() ? 1 : 0);
         }
+        atMs.ifPresent(out::putLong);
     }
 }

@@ -1,5 +1,6 @@
 package dev.kvorum.core.backup.log;
 
+import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.time.Instant;
@@ -55,6 +56,10 @@ public record PointName(
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }
+    }
+
+    public PointRef ref() {
+        return new PointRef(sequence, timeMs);
     }
 
     static PointName read(WireReader in) {

@@ -1,6 +1,10 @@
 package dev.kvorum.core.backup.log;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.PointRef;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,6 +18,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The points of one cluster that can be restored, judged by the names of its manifests and by its backups. */
@@ -27,6 +32,10 @@ public final class Timeline {
     public record Plan(Base base, List<PointName> manifests) {
         public PointName point() {
             return manifests.getLast();
+        }
+
+        public RestoreSource sourceIn(String clusterId) {
+            return new RestoreSource(new BackupRef(clusterId, base.backup()), point().ref());
         }
     }
 
@@ -57,21 +66,47 @@ public final class Timeline {
 
     private final List<Range> ranges = new ArrayList<>();
 
+    private final Tail tail;
+
+    /** Why the manifests after the last range give no points; null if there are none. */
+    private @Nullable Reason unusable = Reason.GAP;
+
     /** @param hasBackup whether the store has the cluster's backup with this id, and it is not condemned */
     public Timeline(Collection<PointName> listed, Predicate<String> hasBackup) {
-        names = listed.stream()
+        this(listed, hasBackup, Tail.NONE);
+    }
+
+    /**
+     * For a cluster that runs. Its authority knows the later points of an idle log, and which manifest is the newest.
+     *
+     * @param tail from before the listing began
+     */
+    public Timeline(Collection<PointName> listed, Predicate<String> hasBackup, Tail tail) {
+        this.tail = tail;
+        PointName written = tail.last();
+        boolean isLost = written != null && listed.stream().allMatch(name -> name.sequence() < written.sequence());
+        names = Stream.concat(listed.stream(), Stream.ofNullable(isLost ? written : null))
                 .sorted(Comparator.comparingLong(PointName::sequence))
                 .toList();
+        judge(hasBackup, isLost ? written : null);
+        if (!ranges.isEmpty()) {
+            // Pruning leaves the points that were made while the oldest base ran.
+            cutOff.headMap(ranges.getFirst().first.sequence())
+                    .values()
+                    .removeIf(missing -> missing < names.getFirst().sequence());
+        }
+    }
+
+    private void judge(Predicate<String> hasBackup, @Nullable PointName lost) {
         long unbrokenFrom = 0;
         long previous = -1;
         Base usable = null;
-        Reason reason = Reason.GAP;
         for (PointName name : names) {
             boolean begins = name.link() == PointName.Link.BEGINS;
-            if (begins || name.sequence() != previous + 1) {
-                unbrokenFrom = name.sequence();
+            if (begins || name.sequence() != previous + 1 || name.equals(lost)) {
+                unbrokenFrom = name.sequence() + (name.equals(lost) ? 1 : 0);
                 usable = null;
-                reason = begins || previous < 0 ? Reason.GAP : Reason.FILE_MISSING;
+                unusable = begins || previous < 0 ? Reason.GAP : Reason.FILE_MISSING;
             }
             previous = name.sequence();
             Base own = name.base();
@@ -81,16 +116,14 @@ public final class Timeline {
             boolean isListed = hasBackup.test(own.backup());
             usable = isListed && own.from() >= unbrokenFrom ? own : usable;
             if (usable != null) {
-                add(
-                        name,
-                        usable,
-                        reason == null && name.link() != PointName.Link.CONTINUES ? Reason.NO_POINTS : reason);
-                reason = null;
+                boolean hasPaused = unusable == null && name.link() != PointName.Link.CONTINUES;
+                add(name, usable, hasPaused ? Reason.NO_POINTS : unusable);
+                unusable = null;
             } else if (isListed) {
                 cutOff.put(name.sequence(), unbrokenFrom - 1);
-                reason = Reason.FILE_MISSING;
+                unusable = Reason.FILE_MISSING;
             } else {
-                reason = Reason.NO_BACKUP;
+                unusable = Reason.NO_BACKUP;
             }
         }
     }
@@ -112,20 +145,75 @@ public final class Timeline {
         return Collections.unmodifiableList(ranges);
     }
 
+    /** The last time that the range covers. While nothing changes, that is later than its last manifest. */
+    public long untilMs(Range range) {
+        return range.last.equals(tail.last()) ? Math.max(range.last.timeMs(), tail.pointMs()) : range.last.timeMs();
+    }
+
+    /** Why the manifests after the last range cannot be restored; empty if there are none. */
+    public Optional<Reason> afterRanges() {
+        return ranges.isEmpty() ? Optional.empty() : Optional.ofNullable(unusable);
+    }
+
     /** The last point up to this time. Throws {@link BackupFailure}. */
     public Plan at(long timeMs) {
+        return find(timeMs).orElseThrow(() -> noPoint(timeMs, List.of(this)));
+    }
+
+    /** The same, but empty if the time is outside the ranges, and no missing manifest is the reason. */
+    Optional<Plan> find(long timeMs) {
         for (Range range : ranges.reversed()) {
-            if (range.first.timeMs() <= timeMs && timeMs <= range.last.timeMs()) {
-                return planOf(last(name -> isRestorable(name)
+            if (range.first.timeMs() <= timeMs && timeMs <= untilMs(range)) {
+                return last(name -> isRestorable(name)
                                 && name.sequence() <= range.last.sequence()
                                 && name.timeMs() <= timeMs)
-                        .orElseThrow());
+                        .map(this::planOf);
             }
         }
         last(name -> name.base() != null && name.timeMs() <= timeMs).ifPresent(this::refuseCutOff);
-        throw new BackupFailure(
-                BackupFailure.Code.NO_POINT,
-                "the change log has no point at " + Instant.ofEpochMilli(timeMs) + "; " + nearest(timeMs));
+        names.stream()
+                .filter(name -> name.base() != null && name.timeMs() > timeMs)
+                .findFirst()
+                .ifPresent(this::refuseCutOff);
+        return Optional.empty();
+    }
+
+    /**
+     * The newest point, if it is later than the cluster's newest backup. Throws {@link BackupFailure} if that point
+     * cannot be restored, because the backup alone would silently bring older data back.
+     */
+    public Optional<Plan> after(Heading backup) {
+        PointName newest = last(name -> name.base() != null).orElse(null);
+        if (newest == null) {
+            return Optional.empty();
+        }
+        String base = Objects.requireNonNull(newest.base()).backup();
+        if (!base.equals(backup.ref().id()) && newest.timeMs() <= backup.beganMs()) {
+            return Optional.empty();
+        }
+        return Optional.of(latest().orElseThrow(() -> new BackupFailure(
+                BackupFailure.Code.FILE_MISSING,
+                "backup " + base + ", on which the change log builds, is missing from the store; "
+                        + lastGoodBefore(newest.sequence()))));
+    }
+
+    /** The way to a point that was chosen earlier, with the same base. Throws {@link BackupFailure}. */
+    public Plan planOf(String backup, PointRef point) {
+        Base base = last(name -> name.sequence() <= point.sequence()
+                        && name.base() != null
+                        && name.base().backup().equals(backup))
+                .map(PointName::base)
+                .orElseThrow(() -> missing(point.sequence()));
+        List<PointName> manifests = between(base.from(), point.sequence());
+        for (int at = 0; base.from() + at <= point.sequence(); at++) {
+            if (at == manifests.size() || manifests.get(at).sequence() != base.from() + at) {
+                throw missing(base.from() + at);
+            }
+        }
+        if (manifests.isEmpty() || !manifests.getLast().ref().equals(point)) {
+            throw missing(point.sequence());
+        }
+        return new Plan(base, manifests);
     }
 
     /** The newest point; empty if its base is gone, or there is none. Fails rather than pass over a missing file. */
@@ -168,38 +256,49 @@ public final class Timeline {
 
     private Plan planOf(PointName point) {
         Base base = Objects.requireNonNull(bases.get(point.sequence()));
-        return new Plan(
-                base,
-                names.stream()
-                        .filter(name -> name.sequence() >= base.from() && name.sequence() <= point.sequence())
-                        .toList());
+        return new Plan(base, between(base.from(), point.sequence()));
+    }
+
+    private List<PointName> between(long first, long last) {
+        return names.stream()
+                .filter(name -> name.sequence() >= first && name.sequence() <= last)
+                .toList();
     }
 
     private void refuseCutOff(PointName point) {
         Long missing = cutOff.get(point.sequence());
         if (missing != null) {
-            throw new BackupFailure(
-                    BackupFailure.Code.FILE_MISSING,
-                    "manifest " + missing + " of the change log is missing from the store; " + lastGoodBefore(missing));
+            throw missing(missing);
         }
     }
 
-    private String nearest(long timeMs) {
-        OptionalLong before = ranges.stream()
-                .mapToLong(range -> range.last.timeMs())
+    private BackupFailure missing(long sequence) {
+        return new BackupFailure(
+                BackupFailure.Code.FILE_MISSING,
+                "manifest " + sequence + " of the change log is missing from the store; " + lastGoodBefore(sequence));
+    }
+
+    /** Names the points of these timelines that are nearest to the time. */
+    static BackupFailure noPoint(long timeMs, Collection<Timeline> all) {
+        OptionalLong before = all.stream()
+                .flatMapToLong(each -> each.ranges.stream().mapToLong(each::untilMs))
                 .filter(ms -> ms < timeMs)
                 .max();
-        OptionalLong after = ranges.stream()
-                .mapToLong(range -> range.first.timeMs())
+        OptionalLong after = all.stream()
+                .flatMapToLong(each -> each.ranges.stream().mapToLong(range -> range.first.timeMs()))
                 .filter(ms -> ms > timeMs)
                 .min();
         List<String> times = LongStream.concat(before.stream(), after.stream())
                 .mapToObj(ms -> Instant.ofEpochMilli(ms).toString())
                 .toList();
-        return switch (times.size()) {
-            case 0 -> "it has no points at all";
-            case 1 -> "the nearest is " + times.getFirst();
-            default -> "the nearest are " + String.join(" and ", times);
-        };
+        String nearest =
+                switch (times.size()) {
+                    case 0 -> "it has no points at all";
+                    case 1 -> "the nearest is " + times.getFirst();
+                    default -> "the nearest are " + String.join(" and ", times);
+                };
+        return new BackupFailure(
+                BackupFailure.Code.NO_POINT,
+                "the change log has no point at " + Instant.ofEpochMilli(timeMs) + "; " + nearest);
     }
 }

@@ -84,6 +84,15 @@ public final class Rewrite {
         return !source.oneSlot() || slots.contains(source.slots().first());
     }
 
+    public SlotRange slots() {
+        return source.slots();
+    }
+
+    /** Whether the restore needs this key of the backup, for itself or for another. */
+    public boolean needs(Key key) {
+        return selects(key) || isPage(key) || isLibraries(key);
+    }
+
     public boolean selects(Key key) {
         byte[] name = key.bytes();
         return !key.isHidden()

@@ -4,6 +4,8 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.PointRef;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.state.Horizons;
@@ -23,7 +25,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** What one of the first nodes of a cluster must load from the backup before it accepts the bootstrap document. */
 public final class Share {
@@ -43,18 +47,27 @@ public final class Share {
 
     /** What a bootstrap document says of this backup. */
     public static Origin originOf(Manifest manifest) {
+        return originOf(manifest, null);
+    }
+
+    /** The same for a point on top of it. The manifest must have the buckets of the point. */
+    public static Origin originOf(Manifest manifest, @Nullable PointRef point) {
         BackupRef ref = manifest.heading().ref();
         List<String> lineage = new ArrayList<>(manifest.heading().ancestors());
         lineage.add(ref.clusterId());
         return new Origin(
                 lineage,
-                ref.id(),
+                new RestoreSource(ref, point).name(),
                 manifest.buckets().stream().map(BucketSettings::name).toList(),
                 0);
     }
 
+    public RestoreSource source() {
+        return RestoreSource.of(origin);
+    }
+
     public BackupRef backup() {
-        return new BackupRef(origin.lineage().getLast(), origin.backup());
+        return source().backup();
     }
 
     /** Equal for documents that differ at most in the time of the restore. */
@@ -64,7 +77,7 @@ public final class Share {
 
     /** Equal for documents whose shards have the same content. A shard that was loaded for one serves the other. */
     public String content() {
-        return backup() + " in " + ring.shards() + " shards, for "
+        return new BackupRef(backup().clusterId(), origin.backup()) + " in " + ring.shards() + " shards, for "
                 + document.buckets().stream()
                         .filter(asked -> origin.buckets().contains(asked.name()))
                         .map(Share::need)
@@ -101,7 +114,7 @@ public final class Share {
                     Code.NEWER_FORMAT,
                     backup().manifest() + " has feature level " + level + ", this build knows " + Feature.KNOWN_LEVEL);
         }
-        if (!originOf(manifest).equals(origin.at(0))) {
+        if (!originOf(manifest, source().point()).equals(origin.at(0))) {
             throw new BackupFailure(
                     Code.BUCKETS_DIFFER, "origin has other buckets or ancestors than " + backup().manifest());
         }
@@ -163,6 +176,17 @@ public final class Share {
      * @param chainBytes the size of the backup and its parents in the store, which tells how well the data compress
      */
     public void requireRoom(Manifest manifest, long chainBytes, List<SlotRange> missing, long roomBytes) {
+        requireRoom(manifest, chainBytes, 0, missing, roomBytes);
+    }
+
+    /**
+     * The same with a change log. Its objects may replace those of the backup, so only the larger of the two counts.
+     *
+     * @param logBytes the size of the local files that hold the log's objects in the missing shards. They stay until all
+     *     are loaded, and {@code roomBytes} is from before they were written
+     */
+    public void requireRoom(
+            Manifest manifest, long chainBytes, long logBytes, List<SlotRange> missing, long roomBytes) {
         BitSet slots = new BitSet();
         missing.forEach(shard -> slots.set(shard.first(), shard.end()));
         long bytes = 0;
@@ -173,11 +197,11 @@ public final class Share {
         long perMille = Math.min(
                 1_000,
                 chainBytes * 1_000 / Math.max(1, manifest.summary().contents().bytes()));
-        long neededBytes = bytes * perMille / 1_000;
+        long neededBytes = Math.max(bytes * perMille / 1_000, logBytes) + logBytes;
         if (neededBytes > Math.max(0, roomBytes)) {
             throw new BackupFailure(
                     Code.NODE_DISK,
-                    "the volume is too small: its shards of " + backup() + " need about "
+                    "the volume is too small: its shards of " + source() + " need about "
                             + Math.ceilDiv(neededBytes, 1 << 20) + " MiB beyond the reserve");
         }
     }
@@ -196,6 +220,16 @@ public final class Share {
                 times.set(shard, Math.max(times.get(shard), passedMs));
             }
         }
+        return times;
+    }
+
+    /** The same with a change log, given its highest timestamp in some slots. That is known only of own shards. */
+    public List<Long> passedMs(Manifest manifest, ToLongFunction<SlotRange> highestLogged) {
+        List<Long> times = passedMs(manifest);
+        shards().filter(this::holds).forEach(shard -> {
+            long loggedMs = Hlc.millis(highestLogged.applyAsLong(SlotRange.of(ring, shard))) + 1;
+            times.set(shard, Math.max(times.get(shard), loggedMs));
+        });
         return times;
     }
 

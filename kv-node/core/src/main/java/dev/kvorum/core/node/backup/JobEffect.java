@@ -3,6 +3,7 @@ package dev.kvorum.core.node.backup;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Heading;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.lane.cut.CutOrder;
@@ -27,6 +28,12 @@ public sealed interface JobEffect {
 
     /** Reads the manifests of a backup and its parents, and lists their files: {@code Checked}. */
     record CheckChain(long task, BackupRef backup) implements Task {}
+
+    /** Lists the manifests of the change logs of these clusters: {@code LogsListed}. */
+    record ListLogs(long task, List<String> clusters) implements Task {}
+
+    /** Like {@link CheckChain}, also for the log up to the point: {@code Checked}, with the buckets of the point. */
+    record CheckPoint(long task, RestoreSource source) implements Task {}
 
     /** Writes the manifest if all its files are there: {@code Done}. */
     record WriteManifest(long task, Heading heading, List<BucketSettings> buckets, Map<SlotRange, Long> attempts)
@@ -58,8 +65,12 @@ public sealed interface JobEffect {
     record ReleaseCut(long cut) implements JobEffect {}
 
     /** Reads and checks a range, and writes the selected keys, if any, into the cluster: {@code RangeRead}. */
-    record ReadRange(long task, BackupRef backup, SlotRange slots, JobOrder.@Nullable Selection selection)
-            implements Task {}
+    record ReadRange(long task, RestoreSource source, SlotRange slots, JobOrder.@Nullable Selection selection)
+            implements Task {
+        public BackupRef backup() {
+            return source.backup();
+        }
+    }
 
     /** The task is needless, and may end early. */
     record Abandon(long task) implements JobEffect {}

@@ -7,10 +7,13 @@ import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.job.Findings;
+import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
+import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +42,20 @@ public sealed interface JobInput {
      *
      * @param keyId of the key that encrypts; empty if none does
      * @param origin the backup from which the cluster was bootstrapped, if any
+     * @param logKeepMs for how long the points of the change log are kept
      */
     record Policy(
-            long fullEveryMs, long keepMs, String keyId, Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {}
+            long fullEveryMs,
+            long keepMs,
+            String keyId,
+            Bootstrap.@Nullable Origin origin,
+            Lineage.Scope scope,
+            long logKeepMs) {
+        public Policy(
+                long fullEveryMs, long keepMs, String keyId, Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {
+            this(fullEveryMs, keepMs, keyId, origin, scope, Long.MAX_VALUE);
+        }
+    }
 
     /** The task of a range still runs, and has handled so many bytes. */
     record Advanced(long task, long bytes) implements JobInput {}
@@ -59,6 +73,9 @@ public sealed interface JobInput {
 
     /** The store holds this. */
     record Listed(long task, Catalogue catalogue) implements Result {}
+
+    /** The names of each cluster's manifests, in order. */
+    record LogsListed(long task, Map<String, List<PointName>> names) implements Result {}
 
     /** All files of this backup and its parents are there. */
     record Checked(long task, Manifest manifest) implements Result {}

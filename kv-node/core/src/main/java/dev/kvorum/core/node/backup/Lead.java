@@ -2,11 +2,12 @@ package dev.kvorum.core.node.backup;
 
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
-import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Manifest;
+import dev.kvorum.core.backup.catalogue.PointRef;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.catalogue.Summary;
 import dev.kvorum.core.backup.job.Job;
@@ -16,9 +17,13 @@ import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.job.Subject;
+import dev.kvorum.core.backup.log.Base;
 import dev.kvorum.core.backup.log.ChangeLog;
+import dev.kvorum.core.backup.log.Past;
+import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.SlotRange;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +31,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the authority's leader does for a job: opens it, closes it once all ranges are done, or fails it when it stays
@@ -94,7 +101,7 @@ final class Lead {
         hasGivenUp = false;
         if (isOverdue()) {
             giveUp();
-        } else if (awaitsChangeLog()) {
+        } else if (awaitsChangeLog() || awaitsPoint()) {
             nextAtMs = desk.retryAtMs(1);
         } else if (job().phase() == Phase.WAITING) {
             AuthorityState before = desk.state();
@@ -113,6 +120,32 @@ final class Lead {
                 && assignment.quietMs() < desk.config.awaitMs();
     }
 
+    /**
+     * A time of the last seconds gets its point in a moment. And a rehearsal that follows a backup at once would find
+     * only points that build on the backup before.
+     */
+    private boolean awaitsPoint() {
+        ChangeLog log = desk.state().changeLog();
+        Base base = log.bases().newest();
+        long patienceMs = desk.config.awaitMs() + 2L * log.settings().intervalMs();
+        if (job().phase() != Phase.WAITING
+                || base == null
+                || assignment.quietMs() >= Math.min(patienceMs, desk.config.stalledAfterMs() / 2)) {
+            return false;
+        }
+        PointName last = log.tail().last();
+        long atMs = job().order().atMs().orElse(JobOrder.ANY_TIME);
+        return rehearsesLog()
+                ? last == null || !base.equals(last.base())
+                : log.tail().pointMs() < atMs && atMs <= job().askedAtMs();
+    }
+
+    private boolean rehearsesLog() {
+        return job().kind() == Kind.REHEARSAL
+                && job().order().backup().equals(Catalogue.LATEST)
+                && desk.state().changeLog().settings().isOn();
+    }
+
     // ---- opening
 
     private void open(AuthorityState before, Catalogue listed) {
@@ -121,7 +154,7 @@ final class Lead {
         switch (job().kind()) {
             case BACKUP ->
                 openBackup(basis, shelf, listed.nextSequence(before.charter().clusterId()));
-            case REHEARSAL, RESTORE -> openReading(basis, shelf);
+            case REHEARSAL, RESTORE -> openReading(before, shelf);
             case DELETION -> openDeletion(basis, shelf);
         }
     }
@@ -145,27 +178,57 @@ final class Lead {
         });
     }
 
-    private void openReading(long basis, Shelf shelf) {
+    private void openReading(AuthorityState before, Shelf shelf) {
+        long basis = before.jobs().ended();
+        if (job().order().atMs().isEmpty() && !rehearsesLog()) {
+            check(basis, () -> new RestoreSource(shelf.resolve(job().order(), lineage()).ref(), null));
+            return;
+        }
+        run(number -> new JobEffect.ListLogs(number, lineage().clusters()), JobInput.LogsListed.class, logs -> {
+            long keptSinceMs = desk.seen().clusterMs() - desk.seen().policy().logKeepMs();
+            Past past = Past.of(lineage(), shelf.usable(), logs.names(), before.changeLog(), keptSinceMs);
+            check(basis, () -> choose(shelf, past));
+        });
+    }
+
+    private RestoreSource choose(Shelf shelf, Past past) {
+        long atMs = job().order().atMs().orElse(JobOrder.ANY_TIME);
+        if (atMs != JobOrder.ANY_TIME) {
+            return past.at(atMs);
+        }
+        Summary newest = shelf.resolve(job().order(), lineage());
+        RestoreSource source = past.latest(newest);
+        // A rehearsal must cover the newest backup, also if no point builds on it yet.
+        return job().kind() == Kind.REHEARSAL && !source.backup().equals(newest.ref())
+                ? new RestoreSource(newest.ref(), null)
+                : source;
+    }
+
+    private void check(long basis, Supplier<RestoreSource> choice) {
         try {
-            BackupRef ref = shelf.resolve(job().order(), lineage()).ref();
+            RestoreSource source = choice.get();
             run(
-                    number -> new JobEffect.CheckChain(number, ref),
+                    number -> source.point() == null
+                            ? new JobEffect.CheckChain(number, source.backup())
+                            : new JobEffect.CheckPoint(number, source),
                     JobInput.Checked.class,
-                    checked -> onChecked(basis, checked.manifest()));
+                    checked -> onChecked(basis, checked.manifest(), source.point()));
         } catch (BackupFailure none) {
             fail(Setback.of(none));
         }
     }
 
-    private void onChecked(long basis, Manifest manifest) {
+    private void onChecked(long basis, Manifest manifest, @Nullable PointRef point) {
         Heading heading = manifest.heading();
         JobOrder.Selection keys = job().order().selection();
         if (keys != null
                 && manifest.buckets().stream()
                         .noneMatch(
                                 bucket -> !bucket.isDeleted() && bucket.name().equals(keys.bucket()))) {
-            fail(new Setback(
-                    Setback.BUCKET_UNKNOWN, "backup " + heading.ref().id() + " has no bucket " + keys.bucket()));
+            String what = point == null
+                    ? "backup " + heading.ref().id()
+                    : "the point " + Instant.ofEpochMilli(point.timeMs());
+            fail(new Setback(Setback.BUCKET_UNKNOWN, what + " has no bucket " + keys.bucket()));
             return;
         }
         if (keys != null && named(desk.state().buckets(), keys.into()).isEmpty()) {
@@ -173,7 +236,7 @@ final class Lead {
             submit(new JobChange.Declare(job().id(), source, desk.seen().clusterMs()));
             return;
         }
-        var subject = new Subject(heading.ref(), Objects.requireNonNullElse(heading.parent(), ""), heading.sequence());
+        var subject = new Subject(heading.ref(), Objects.requireNonNullElse(heading.parent(), ""), heading.sequence(), point);
         submitOpen(
                 basis,
                 subject,

@@ -144,7 +144,7 @@ final class Ranges {
         SlotRange slots = desk.jobs().ranges().get(range);
         if (job.kind() != JobOrder.Kind.BACKUP) {
             return new JobEffect.ReadRange(
-                    task, job.subject().ref(), slots, job.order().selection());
+                    task, job.subject().source(), slots, job.order().selection());
         }
         if (joint().applies()) {
             return new JobEffect.UploadCut(task, job.subject(), cuts.taskOf(range));
@@ -178,7 +178,7 @@ final class Ranges {
                         toReport(findings)));
             case JobInput.NotCut(var _, var why) -> onRefused(range, why);
             case JobInput.Failed(var _, var failure) -> onFailed(range, failure);
-            case JobInput.Done _, JobInput.Unanswered _, JobInput.Listed _, JobInput.Checked _ ->
+            case JobInput.Done _, JobInput.Unanswered _, JobInput.Listed _, JobInput.LogsListed _, JobInput.Checked _ ->
                 throw new IllegalArgumentException(result + " is no result of a range");
         }
     }

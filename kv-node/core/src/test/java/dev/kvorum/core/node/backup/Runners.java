@@ -19,6 +19,7 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.Feature;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 final class Runners {
     final Cluster cluster = Cluster.running(3);
     final SortedSet<NodeId> alive = new TreeSet<>();
+    final Map<String, List<PointName>> logs = new TreeMap<>();
     final Map<String, Manifest> manifests = new TreeMap<>();
     final Set<String> directories = new TreeSet<>();
 
@@ -182,6 +184,9 @@ final class Runners {
             case JobEffect.ListStore(long id) -> result = new JobInput.Listed(id, catalogue());
             case JobEffect.CheckChain(long id, var ref) ->
                 result = new JobInput.Checked(id, Objects.requireNonNull(manifests.get(ref.id())));
+            case JobEffect.ListLogs(long id, var _) -> result = new JobInput.LogsListed(id, logs);
+            case JobEffect.CheckPoint(long id, var source) ->
+                result = carryOut(node, new JobEffect.CheckChain(id, source.backup()));
             case JobEffect.WriteManifest write ->
                 manifests.put(write.heading().ref().id(), manifest(write));
             case JobEffect.Delete(var _, var refs) -> refs.forEach(this::delete);
