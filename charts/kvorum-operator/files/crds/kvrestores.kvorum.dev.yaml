@@ -54,8 +54,14 @@ spec:
                   \ as 2027-01-05T09:00:00Z or 2027-01-05 10:00 Europe/Berlin, or\
                   \ with latest the newest. Needs the KVCluster's backup.continuous."
                 maxLength: 128
-                minLength: 1
-                type: "string"
+                x-kubernetes-validations:
+                - message: "spec.at needs a time of day and a time zone, such as 2027-01-05T09:00:00Z\
+                    \ for UTC, 2027-01-05 10:00 +01:00 or 2027-01-05 10:00 Europe/Berlin"
+                  rule: "type(self) == int || !self.matches('^[0-9]+-[-0-9]+([T ][0-9:.]+)?$')"
+                x-kubernetes-int-or-string: true
+                anyOf:
+                - type: "integer"
+                - type: "string"
               backup:
                 default: "latest"
                 description: "A backup ID, or latest for the newest completed backup."
@@ -65,9 +71,16 @@ spec:
               before:
                 description: "With latest, considers only backups that started before\
                   \ this time, such as 2027-01-05T09:00:00Z."
-                maxLength: 20
-                pattern: "^[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])T([01][0-9]|2[0-3])(:[0-5][0-9]){2}Z$"
-                type: "string"
+                maxLength: 128
+                x-kubernetes-validations:
+                - message: "spec.before needs a time of day and a time zone, such\
+                    \ as 2027-01-05T09:00:00Z for UTC, 2027-01-05 10:00 +01:00 or\
+                    \ 2027-01-05 10:00 Europe/Berlin"
+                  rule: "type(self) == int || !self.matches('^[0-9]+-[-0-9]+([T ][0-9:.]+)?$')"
+                x-kubernetes-int-or-string: true
+                anyOf:
+                - type: "integer"
+                - type: "string"
               bucket:
                 description: "The bucket to read from the backup."
                 maxLength: 63
@@ -113,9 +126,9 @@ spec:
             - message: "before cannot be combined with a backup ID; remove one of\
                 \ them"
               rule: "!has(self.before) || self.backup == 'latest'"
-            - message: "at cannot be combined with before or a backup ID; remove one\
-                \ of them"
-              rule: "!has(self.at) || (!has(self.before) && self.backup == 'latest')"
+            - message: "at cannot be combined with a backup ID or before; keep only\
+                \ one of them"
+              rule: "!has(self.at) || (self.backup == 'latest' && !has(self.before))"
           status:
             description: "The observed state, written by the operator."
             properties:

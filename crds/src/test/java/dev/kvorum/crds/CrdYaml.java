@@ -69,6 +69,11 @@ final class CrdYaml {
         var schema = (ObjectNode) crd.at("/spec/versions/0/schema/openAPIV3Schema");
         schema.put("description", kind.description());
         takeReferenceToo((ObjectNode) schema.at("/properties/spec/properties/cluster"));
+        for (String field : List.of("at", "before")) {
+            if (schema.at("/properties/spec/properties/" + field) instanceof ObjectNode time) {
+                takeUnixTimeToo(time);
+            }
+        }
         keyList((ObjectNode) schema.at("/properties/status/properties/conditions"), "type");
         return yaml(crd, kind.columns());
     }

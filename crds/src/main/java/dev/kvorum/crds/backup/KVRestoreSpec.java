@@ -17,9 +17,7 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 @ValidationRule(value = "self == oldSelf", message = "spec cannot change; create another KVRestore")
 @ValidationRule(value = BackupRules.BEFORE_RULE, message = BackupRules.BEFORE_AN_ID)
-@ValidationRule(
-        value = "!has(self.at) || (!has(self.before) && self.backup == 'latest')",
-        message = "at cannot be combined with before or a backup ID; remove one of them")
+@ValidationRule(value = BackupRules.AT_RULE, message = BackupRules.AT_AND_MORE)
 public record KVRestoreSpec(
         @JsonPropertyDescription("The KVCluster in the same namespace, as {name: demo} or just demo.")
         @JsonDeserialize(using = NameOrReference.class)
@@ -36,15 +34,16 @@ public record KVRestoreSpec(
 
         @JsonPropertyDescription(
                 "With latest, considers only backups that started before this time, such as 2027-01-05T09:00:00Z.")
-        @Size(max = 20)
-        @Pattern(BackupRules.TIME)
+        @Size(max = 128)
+        @ValidationRule(value = BackupRules.ZONE_RULE, message = "spec.before" + BackupRules.NO_ZONE)
         @Nullable
         String before,
 
         @JsonPropertyDescription(
                 "Restores the last recovery point up to this time, such as 2027-01-05T09:00:00Z or"
                         + " 2027-01-05 10:00 Europe/Berlin, or with latest the newest. Needs the KVCluster's backup.continuous.")
-        @Size(min = 1, max = 128)
+        @Size(max = 128)
+        @ValidationRule(value = BackupRules.ZONE_RULE, message = "spec.at" + BackupRules.NO_ZONE)
         @Nullable
         String at,
 

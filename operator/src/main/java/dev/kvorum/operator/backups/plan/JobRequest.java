@@ -2,8 +2,8 @@ package dev.kvorum.operator.backups.plan;
 
 import dev.kvorum.crds.KVBackup;
 import dev.kvorum.crds.KVRestore;
-import dev.kvorum.crds.backup.JobStatus;
 import dev.kvorum.crds.backup.JobStatus.Phase;
+import dev.kvorum.crds.backup.JobStatus;
 import dev.kvorum.crds.backup.KVBackupSpec;
 import dev.kvorum.crds.backup.KVRestoreSpec;
 import dev.kvorum.crds.backup.Restore;
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A KVBackup or a KVRestore. Its job is named after its uid, so an operator that crashed before it wrote the status
@@ -43,8 +44,8 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
         var order = new JobOrder.Restore(
                 jobName(restore),
                 spec.before() == null && spec.at() == null ? spec.backup() : null,
-                spec.before(),
-                spec.at() == null || timeProblem(spec).isPresent() ? spec.at() : inUtc(spec.at()),
+                inUtc(spec.before()),
+                inUtc(spec.at()),
                 spec.bucket(),
                 spec.prefix(),
                 spec.into(),
@@ -52,17 +53,30 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
         return new JobRequest(restore, spec.cluster(), order);
     }
 
-    private static String inUtc(String at) {
-        return at.equals(Restore.LATEST) ? at : Times.format(Times.parse(at));
+    /** Nodes of 0.3.0 read only RFC 3339. Any text that is no time is left to {@link #objection}. */
+    private static @Nullable String inUtc(@Nullable String time) {
+        return time == null || problemOf(time).isPresent()
+                ? time
+                : Times.parse(time).toString();
+    }
+
+    private static Optional<String> problemOf(String time) {
+        try {
+            var _ = Times.parse(time);
+            return Optional.empty();
+        } catch (Times.Invalid invalid) {
+            return Optional.of(String.valueOf(invalid.getMessage()));
+        }
     }
 
     private static Optional<String> timeProblem(KVRestoreSpec spec) {
-        try {
-            var _ = Optional.ofNullable(spec.at()).map(JobRequest::inUtc);
-            return Optional.empty();
-        } catch (Times.Invalid invalid) {
-            return Optional.of("spec.at " + invalid.getMessage());
-        }
+        return Optional.ofNullable(spec.at())
+                .filter(at -> !at.equals(Restore.LATEST))
+                .flatMap(JobRequest::problemOf)
+                .map(why -> "spec.at " + why)
+                .or(() -> Optional.ofNullable(spec.before())
+                        .flatMap(JobRequest::problemOf)
+                        .map(why -> "spec.before " + why));
     }
 
     /**
