@@ -231,8 +231,9 @@ class UndoIT {
     }
 
     private void load(String bucket, String library, String function, String result) {
-        String code = "#!lua name=%s\nredis.register_function('%s', function() return '%s' end)";
-        call(bucket, "FUNCTION", "LOAD", code.formatted(library, function, result));
+        String code = "#!lua name=%s\nredis.register_function('%s', function() return '%s' end)"
+                .formatted(library, function, result);
+        call(bucket, "FUNCTION", "LOAD", code);
     }
 
     private void call(String bucket, String... words) {
