@@ -402,6 +402,14 @@ paths:
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Job'}}}}
         default: {$ref: '#/components/responses/Error'}
+  /admin/v1/points:
+    get:
+      operationId: listPoints
+      summary: Show the times that can be restored, with flushes and bursts of deletions
+      x-role: View
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Points'}}}}
+        default: {$ref: '#/components/responses/Error'}
   /admin/v1/restores:
     post:
       operationId: restore
@@ -717,8 +725,9 @@ components:
       properties:
         lineage: {type: array, items: {type: string}}
         buckets: {type: array, items: {type: string}}
-        backup: {type: string}
+        backup: {type: string, description: 'The id of the backup, followed by the numbers of the point if there is one.'}
         restoredAtMs: {type: integer, format: int64}
+        point: {type: string, format: date-time, description: The recovery point up to which the log is replayed.}
     Founded:
       type: object
       required: [clusterId]
@@ -732,6 +741,7 @@ components:
         name: {type: string, description: Returned unchanged with the progress.}
         backup: {type: string}
         before: {type: string, format: date-time}
+        at: {type: string, description: 'A time with a zone, or `latest`. In place of `backup` and `before`.'}
         ifNone: {type: string, enum: [fail, empty]}
     Load:
       type: object
@@ -1042,10 +1052,42 @@ components:
         name: {$ref: '#/components/schemas/JobName'}
         backup: {type: string}
         before: {type: string, format: date-time}
+        at: {type: string, description: 'A time with a zone, or `latest`. In place of `backup` and `before`.'}
         bucket: {type: string}
         prefix: {type: string}
         into: {type: string, description: 'From feature level 22, a bucket of another name is created if needed.'}
         existing: {type: string, enum: [keep, overwrite]}
+    Points:
+      type: object
+      required: [ranges, gaps, events]
+      properties:
+        ranges:
+          type: array
+          items:
+            type: object
+            properties:
+              from: {type: string, format: date-time}
+              to: {type: string, format: date-time}
+              cluster: {type: string, description: The id of this cluster or of an ancestor.}
+        gaps:
+          type: array
+          items:
+            type: object
+            properties:
+              from: {type: string, format: date-time}
+              to: {type: string, format: date-time}
+              reason: {type: string, enum: [gap, no_points, file_missing, no_backup]}
+        events:
+          type: array
+          items:
+            type: object
+            properties:
+              time: {type: string, format: date-time}
+              before: {type: string, format: date-time, description: The last point without it.}
+              kind: {type: string, enum: [flush, deletions]}
+              bucket: {type: string}
+              database: {type: integer, format: int64}
+              deletions: {type: integer, format: int64}
     Jobs:
       type: object
       properties:
@@ -1077,6 +1119,7 @@ components:
         backup:
           type: [string, 'null']
           description: The backup that it writes or reads; null until `latest` is resolved.
+        point: {type: string, format: date-time, description: The recovery point that it restores or rehearses.}
         parent: {type: [string, 'null'], description: The parent of an incremental backup.}
         askedAtMs: {type: integer, format: int64}
         ranges: {type: integer, format: int64}

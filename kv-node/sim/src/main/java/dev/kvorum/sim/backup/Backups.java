@@ -33,6 +33,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The part of a run that takes backups: a person who asks for one job after another, and the faults of the store. */
 public final class Backups {
@@ -43,7 +44,11 @@ public final class Backups {
     final BackupChecker checker;
     final CutAmbushes ambushes;
     final JobConfig config;
-    final JobInput.Policy policy;
+    JobInput.Policy policy;
+
+    /** Null in a run without a change log. */
+    @Nullable
+    LogStore log;
 
     private final World world;
     private final Dice dice;
@@ -98,6 +103,12 @@ public final class Backups {
     /** Lets the person leave most backups to a change log. */
     public void askSeldom() {
         jobsPerMille = dice.of(0, 20, 100);
+    }
+
+    /** Lets rehearsals find the points of this log. */
+    void readFrom(LogStore store, long keepMs) {
+        log = store;
+        policy = new JobInput.Policy(policy.fullEveryMs(), policy.keepMs(), "", null, policy.scope(), keepMs);
     }
 
     void outlastFaults() {

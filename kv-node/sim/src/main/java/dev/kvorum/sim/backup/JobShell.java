@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.Subject;
+import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
@@ -20,6 +21,7 @@ import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.Pins;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -151,6 +153,8 @@ final class JobShell implements Leading.Listener {
                                         step(isAnswered ? new JobInput.Done(task) : new JobInput.Unanswered(task)));
             case JobEffect.ListStore(long task) -> ask(task, () -> new JobInput.Listed(task, archive.catalogue()));
             case JobEffect.CheckChain(long task, BackupRef ref) -> ask(task, () -> check(task, ref));
+            case JobEffect.ListLogs(long task, var clusters) -> ask(task, () -> listLog(task, clusters.getLast()));
+            case JobEffect.CheckPoint(long task, var source) -> ask(task, () -> check(task, source.backup()));
             case JobEffect.WriteManifest order -> ask(order.task(), () -> complete(order));
             case JobEffect.Delete order -> delete(order, 0);
             case JobEffect.TakeRange order ->
@@ -186,6 +190,11 @@ final class JobShell implements Leading.Listener {
         } else {
             upload(task, backup, cut.order.slots(), (CutResult.Taken) cut.result, cut.stored);
         }
+    }
+
+    private JobInput listLog(long task, String cluster) {
+        List<PointName> names = backups.log == null ? List.of() : backups.log.list();
+        return new JobInput.LogsListed(task, Collections.singletonMap(cluster, names));
     }
 
     private JobInput check(long task, BackupRef ref) {

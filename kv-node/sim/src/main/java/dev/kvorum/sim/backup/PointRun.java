@@ -82,6 +82,7 @@ public final class PointRun {
                 dice.of(8, 4_096, 4_096));
         intervalMs = aim == Aim.BESIDE ? dice.of(100, 300, 300, 1_000, 1_000, 5_000) : dice.of(100, 100, 300, 1_000);
         keepMs = dice.chance(500) ? Long.MAX_VALUE : dice.of(500, 3_000);
+        backups.readFrom(store, keepMs);
         bufferBytes = dice.of(1, 500, 20_000, NO_LIMIT);
         boolean mayDrop = aim != Aim.AT_RESTARTS && dice.chance(400);
         refusalsPerMille = mayDrop ? dice.of(0, 5, 20) / (bufferBytes == 1 ? 4 : 1) : 0;
