@@ -85,6 +85,20 @@ public final class BackupFiles {
                         fields.bytes("bytesPerSecondPerNode", BackupSettings.USUAL_BYTES_PER_SECOND)));
     }
 
+    /** Empty without continuous backup. Throws {@link InvalidKeys}, which leaves the backups in force. */
+    public Optional<ContinuousSettings> continuousSettings() {
+        return parsed(BACKUP, BackupFiles::continuousOf).flatMap(Function.identity());
+    }
+
+    private static Optional<ContinuousSettings> continuousOf(Fields fields) {
+        if (!fields.isTrue("continuous")) {
+            return Optional.empty();
+        }
+        return Optional.of(new ContinuousSettings(
+                fields.millis("continuousInterval", ContinuousSettings.USUAL_INTERVAL_MS),
+                fields.millis("continuousKeep", BackupSettings.FOR_EVER_MS)));
+    }
+
     /** The store from which a cluster is founded; by default that of backups. Throws {@link InvalidKeys}. */
     public Optional<StoreSettings> restore() {
         return parsed(RESTORE, fields -> store(RESTORE, fields)).or(() -> backup().map(BackupSettings::store));

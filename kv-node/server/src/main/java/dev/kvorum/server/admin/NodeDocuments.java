@@ -4,16 +4,20 @@ import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.backup.log.Tail;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.outlier.Slowness;
 import dev.kvorum.core.node.outlier.Symptom;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.keys.Policy;
+import dev.kvorum.keys.backup.Times;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.Identity;
+import dev.kvorum.server.door.LogStatus;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.RestoreControl;
@@ -22,6 +26,7 @@ import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.RingJson;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.keyring.LoadedKeys;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -69,6 +74,10 @@ final class NodeDocuments {
         cluster(json);
         node.bucketSizes().singleShardBytes().ifPresent(bytes -> largeShards(bytes, json));
         Optional.ofNullable(authority.restoring()).ifPresent(empty -> restore(empty.status(), json.name("restore")));
+        LogStatus log = node.changeLog();
+        if (log.exists()) {
+            changeLog(log, json.name("changeLog"));
+        }
         json.field("featureLevel", authority.authority().state().featureLevel());
         if (config.doors().keyring().hasDirectory()) {
             keys(config.doors().keyring(), json);
@@ -83,6 +92,28 @@ final class NodeDocuments {
                 json.field(bucket, bytes);
             }
         });
+        json.endObject();
+    }
+
+    private static void changeLog(LogStatus status, JsonText json) {
+        Tail tail = status.log().tail();
+        json.beginObject().field("state", status.state().word()).field("intervalMs", status.intervalMs());
+        if (tail.pointMs() != 0) {
+            json.field("newestPoint", Times.format(Instant.ofEpochMilli(tail.pointMs())));
+            json.field("newestPointAgeMs", status.pointAgeMs());
+        }
+        if (tail.rangeFromMs() != 0) {
+            json.field("restorableFrom", Times.format(Instant.ofEpochMilli(tail.rangeFromMs())));
+        }
+        json.field("gaps", status.log().trouble().gaps());
+        Setback problem = status.problem();
+        if (!problem.isNone()) {
+            json.name("problem").beginObject();
+            json.field("code", problem.code()).field("message", problem.message());
+            json.endObject();
+        }
+        json.name("settled").raw(Boolean.toString(status.isSettled()));
+        json.field("backlogBytes", status.backlogBytes()).field("backlogLimitBytes", status.backlogLimitBytes());
         json.endObject();
     }
 

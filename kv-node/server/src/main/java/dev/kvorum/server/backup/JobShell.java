@@ -100,7 +100,7 @@ public final class JobShell implements BackupView {
         threads.follow(seen.current().map(Job::id).orElse(""));
         JobInput.Policy policy = threads.policy(cluster.origin(), scope);
         step(new JobInput.Observed(
-                view.state(), view.role() == Role.LEADER, alive(), node::home, node.clusterMs(), policy));
+                view.state(), view.role() == Role.LEADER, alive(node), node::home, node.clusterMs(), policy));
         if (seen.cut().number() > Math.max(1, before.cut().number())) {
             seen.current().filter(job -> !job.setback().isNone()).ifPresent(JobShell::logRetake);
         }
@@ -135,7 +135,7 @@ public final class JobShell implements BackupView {
                 why);
     }
 
-    private SortedSet<NodeId> alive() {
+    static SortedSet<NodeId> alive(NodeView node) {
         SortedSet<NodeId> alive = new TreeSet<>();
         node.members().stream().filter(row -> row.state().equals("alive")).forEach(row -> alive.add(row.id()));
         if (node.standing().state() != NodeStanding.State.READY) {

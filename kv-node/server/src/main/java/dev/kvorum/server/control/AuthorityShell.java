@@ -95,6 +95,7 @@ final class AuthorityShell implements CommitListener {
     private long leaderChanges;
     private Role role = Role.FOLLOWER;
     private volatile AuthorityView view;
+    private Runnable watcher = () -> {};
     private boolean ended;
 
     AuthorityShell(Context context, Parts parts, ControlLinks links, Node node) {
@@ -134,6 +135,11 @@ final class AuthorityShell implements CommitListener {
 
     AuthorityView view() {
         return view;
+    }
+
+    /** The watcher runs within a step, whenever the view has a new state. */
+    void watch(Runnable onNewState) {
+        watcher = onNewState;
     }
 
     /** How often this node has seen the authority's leader change or vanish since the process started. */
@@ -189,7 +195,11 @@ final class AuthorityShell implements CommitListener {
             while (!next.isEmpty()) {
                 group.step(Clock.nowMs(), next.remove(), this::perform);
             }
+            long before = view.applied();
             view = look();
+            if (view.applied() != before) {
+                watcher.run();
+            }
         } catch (RuntimeException bug) {
             LOG.error("internal error in the metadata group (authority) at {}: exiting to restart", input, bug);
             ended = true;

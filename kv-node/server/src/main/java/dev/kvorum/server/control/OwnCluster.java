@@ -260,6 +260,11 @@ public final class OwnCluster implements AuthorityControl {
         return begun == null ? NOTHING : begun.shell().view();
     }
 
+    /** Sets the one watcher of the durable state. Called on the control loop, once the node has a ring. */
+    public void watchAuthority(Runnable onNewState) {
+        Objects.requireNonNull(enrolment, NO_CLUSTER).shell().watch(onNewState);
+    }
+
     @Override
     public Future<Decision> decide(long session, Command command) {
         EnrolmentShell begun = enrolment;

@@ -9,6 +9,7 @@ import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ShardOutlook;
 import dev.kvorum.core.lane.StreamEffect;
 import dev.kvorum.core.lane.WatchMessage;
+import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.lane.state.LongMap;
 import dev.kvorum.core.node.lane.ClockSender;
 import dev.kvorum.core.node.lane.LaneLoop;
@@ -111,6 +112,9 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
 
         /** The store cannot read something that it acknowledged, or accepts no more writes. */
         void onStoreTrouble();
+
+        /** A lane has news for the change log, whose order must be kept. */
+        void onLogged(LogNews news);
 
         Streams streams();
 
@@ -469,7 +473,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
             case ReplicationEffect.ReadHashes read -> step(store().hashes(read));
             case ReplicationEffect.Rehash rehash -> store().rehash(rehash, this::step);
             case StreamEffect stream -> node.streams().perform(stream);
-            case ReplicationEffect.Logged _ -> throw new IllegalStateException("no change log was ordered");
+            case ReplicationEffect.Logged(var news) -> node.onLogged(news);
             case ReplicationEffect.OfCut cut -> store().pins.perform(cut);
             case ReplicationEffect.RingBehind behind -> LOG.debug("a peer acts under a newer ring: {}", behind);
             case ReplicationEffect.Settled(int lane, long epoch) -> node.onSettled(lane, epoch);

@@ -115,4 +115,8 @@ public interface NodeView {
     ScratchFiles scratch();
 
     Addresses addresses();
+
+    default LogStatus changeLog() {
+        return LogStatus.NONE;
+    }
 }

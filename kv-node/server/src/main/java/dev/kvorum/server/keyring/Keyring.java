@@ -155,6 +155,7 @@ public final class Keyring {
                 backupFiles = read;
                 var _ = read.backup();
                 var _ = read.restore();
+                var _ = read.continuousSettings();
                 backupProblem = null;
             }
         } catch (InvalidKeys invalid) {

@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Users;
 import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
+import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.node.AuthorityGroupInput;
 import dev.kvorum.core.node.NodeEffect;
 import dev.kvorum.core.node.NodeInput;
@@ -23,6 +24,7 @@ import dev.kvorum.server.address.Addresses;
 import dev.kvorum.server.background.BackgroundShell;
 import dev.kvorum.server.background.JobPace;
 import dev.kvorum.server.backup.JobShell;
+import dev.kvorum.server.backup.LogShell;
 import dev.kvorum.server.backup.StoreWork;
 import dev.kvorum.server.config.ServerConfig;
 import dev.kvorum.server.control.ControlLoop;
@@ -42,6 +44,7 @@ import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.HomeKeys;
 import dev.kvorum.server.door.Identity;
+import dev.kvorum.server.door.LogStatus;
 import dev.kvorum.server.door.MemberRow;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
@@ -95,6 +98,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     private static final int LEAVE_WAIT_MS = 2_000;
 
     final JobShell jobs;
+    private final LogShell changeLog;
     private final Addresses addresses = new Addresses();
     final Priming priming;
     private final Vertx vertx;
@@ -162,6 +166,12 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 ownCluster,
                 work,
                 config.backup().scope());
+        this.changeLog = new LogShell(
+                contexts.control(),
+                config.doors().keyring(),
+                ownCluster,
+                work,
+                config.backup().changeLogBacklogBytes());
         this.priming = new Priming(this, config);
         this.selfWatch = new SelfWatch(vertx, contexts, () -> storage);
         this.outliers = new OutlierShell(this, control, config.doors());
@@ -298,6 +308,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     /** Admits requests and peers once every event loop has started replication, as loops pass requests around. */
     private void onAllBegun(SharedGreetings greetings) {
+        contexts.control().runOnContext(here -> changeLog.begin(greetings.id()));
         tell(new NodeInput.Joined());
         contexts.control().runOnContext(here -> outliers.begin(greetings.id(), joined()));
         background.begin(
@@ -392,6 +403,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     }
 
     @Override
+    public void onLogged(LogNews news) {
+        changeLog.onNews(news);
+    }
+
+    @Override
     public BrokerShell broker() {
         return broker;
     }
@@ -464,6 +480,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         return told(Contexts.on(contexts.control(), control::leave))
                 .eventually(() -> Contexts.on(contexts.control(), outliers::end))
                 .eventually(() -> Contexts.on(contexts.control(), jobs::close))
+                .eventually(() -> Contexts.on(contexts.control(), changeLog::close))
                 .eventually(() -> Workers.run(vertx, streams::close))
                 .eventually(this::closeLinks)
                 .eventually(() -> Contexts.on(contexts.control(), ownCluster::close))
@@ -625,6 +642,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         readings.addAll(background.readings());
         readings.addAll(broker.readings());
         readings.addAll(jobs.readings());
+        readings.addAll(changeLog.readings());
         Optional.ofNullable(sizes).map(BucketSizeWatch::readings).ifPresent(readings::addAll);
         readings.add(Reading.of(
                 "dns_names_failing",
@@ -637,6 +655,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         var certificateEnd = config.doors().keyring().now().certificateEnd();
         certificateEnd.map(NodeReadings::certificateEnd).ifPresent(readings::add);
         return readings;
+    }
+
+    @Override
+    public LogStatus changeLog() {
+        return changeLog.status();
     }
 
     @Override

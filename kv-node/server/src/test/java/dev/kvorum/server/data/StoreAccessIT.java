@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.ReplicationEffect.Store;
+import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.node.lane.LoopInput;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Durability;
@@ -118,6 +119,9 @@ class StoreAccessIT {
 
         @Override
         public void onStoreTrouble() {}
+
+        @Override
+        public void onLogged(LogNews news) {}
 
         @Override
         public BrokerShell broker() {

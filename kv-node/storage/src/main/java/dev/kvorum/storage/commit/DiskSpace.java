@@ -73,6 +73,11 @@ public final class DiskSpace {
         return volume.getUsableSpace() < Math.min(LAST_BYTES, reserveBytes);
     }
 
+    /** The free space beyond the reserve; may be negative. This asks the file system, and may block. */
+    public long spareBytes() throws IOException {
+        return volume.getUsableSpace() - reserveBytes();
+    }
+
     /** Whether the part of the reserve that is kept for a flush is free, as of the last refresh. */
     public boolean hasRoomToFlush() {
         return room != Room.NONE && freeBytes >= LAST_BYTES;

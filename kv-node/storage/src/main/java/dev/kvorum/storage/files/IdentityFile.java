@@ -54,8 +54,11 @@ public final class IdentityFile {
     /** The format that may hold the heads of renewed objects, and renewals in journals. */
     public static final int RENEWALS = 15;
 
+    /** The authority's state may have a change log, and journals and votes may name its intervals. */
+    public static final int CHANGE_LOG = 16;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = RENEWALS;
+    public static final int FORMAT = CHANGE_LOG;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;

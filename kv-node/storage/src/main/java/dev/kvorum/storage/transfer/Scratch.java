@@ -29,6 +29,11 @@ public final class Scratch implements AutoCloseable {
         return Files.createDirectories(directory).resolve(Long.toString(++lastName));
     }
 
+    /** How much more may be written before the disk counts as full. */
+    public long spareBytes() throws IOException {
+        return space.spareBytes();
+    }
+
     @Override
     public void close() {
         try {

@@ -62,6 +62,11 @@ public final class Transfers {
         return new Scratch(newDirectory(), parts.space());
     }
 
+    /** The size of the volume that has that room. Does not block. */
+    public long volumeBytes() {
+        return parts.space().volumeBytes();
+    }
+
     private Path newDirectory() {
         return parts.volume().names().imports().resolve(Long.toString(lastImport.incrementAndGet()));
     }
