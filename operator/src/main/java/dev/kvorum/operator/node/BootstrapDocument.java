@@ -91,6 +91,7 @@ public record BootstrapDocument(
     /**
      * A backup as a node has found it. The operator sets only the time, when all nodes have loaded it.
      *
+     * @param backup its id; with a point, an underscore and the nodes' name for that point follow
      * @param buckets those that exist at the recovery point, if there is one
      * @param point the time of the recovery point up to which the change log is replayed; null for the backup alone
      */
@@ -105,10 +106,10 @@ public record BootstrapDocument(
 
         /** What is restored, as text for the status. */
         public String description() {
-            // After the backup's id, the nodes add the numbers by which they find the point.
+            String id = backup.replaceFirst("_.*", "");
             return point == null
                     ? "backup " + backup
-                    : "the recovery point " + point + " (backup " + backup.replaceFirst("_.*", "") + " and its change log)";
+                    : "the recovery point " + point + " (backup " + id + " and its change log)";
         }
 
         public Origin at(long wallMs) {

@@ -5,6 +5,7 @@ import static dev.kvorum.operator.plan.step.ConditionType.ARCHIVING;
 import static dev.kvorum.operator.plan.step.ConditionType.READY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.keys.backup.ContinuousSettings;
 import dev.kvorum.operator.fake.FakeLog;
 import dev.kvorum.operator.fake.Ground;
 import io.fabric8.kubernetes.api.model.Event;
@@ -35,6 +36,7 @@ class ArchivingTest {
         assertThat(conditionGauge()).isOne();
         archive("interval: 1m, keep: 2d");
         assertThat(settings()).contains("continuousInterval: \"60000ms\"", "continuousKeep: \"172800000ms\"");
+        assertThat(backups.files().continuousSettings()).contains(new ContinuousSettings(60_000, 172_800_000));
 
         backups.backUpTo(S3, "");
         assertThat(settings()).isEqualTo(without);

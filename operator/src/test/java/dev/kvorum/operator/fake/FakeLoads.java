@@ -76,7 +76,8 @@ public final class FakeLoads {
             var cause = new LoadReport.Cause("no_point", "the nearest point is " + points.ceilingKey(at));
             return new LoadReport(name, "searching", null, 0, 0, cause);
         }
-        var origin = new Origin(List.of("former"), latest, point.getValue(), 0, Times.format(point.getKey()));
+        String backup = latest + "_7_" + point.getKey().toEpochMilli();
+        var origin = new Origin(List.of("former"), backup, point.getValue(), 0, Times.format(point.getKey()));
         return new LoadReport(name, "found", origin, 0, 0, null);
     }
 

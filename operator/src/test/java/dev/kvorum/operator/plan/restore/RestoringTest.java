@@ -122,10 +122,10 @@ class RestoringTest {
         assertThat(loads.orders.getFirst())
                 .extracting("backup", "before", "at")
                 .containsExactly(null, null, "2027-01-05T09:10:07.000Z");
-        assertWaits(PROGRESSING, "Restoring", "loading the recovery point 2027-01-05T09:10:05.000Z (backup " + NEWER);
+        assertWaits(PROGRESSING, "Restoring", "point 2027-01-05T09:10:05.000Z (backup " + NEWER + " and its");
 
         loads.finish(1, 1, 1);
-        assertFounded(NEWER + " at 1");
+        assertFounded(NEWER + "_7_1799140205000 at 1");
         ground.assertCondition(RESTORED, "BackupLoaded", "from the recovery point 2027-01-05T09:10:05.000Z");
         assertThat(ground.nodes.accepted().values())
                 .allSatisfy(document ->
@@ -143,7 +143,7 @@ class RestoringTest {
         recordPoints();
         restore(STORE + ", " + choice);
         loads.finish(1, 1, 1);
-        assertFounded(NEWER + " at 1");
+        assertFounded(NEWER + "_7_1799140210000 at 1");
         ground.assertCondition(RESTORED, "BackupLoaded", "recovery point 2027-01-05T09:10:10.000Z");
     }
 
@@ -155,7 +155,7 @@ class RestoringTest {
 
         restore(STORE + ", at: 2027-01-05T09:10:05Z");
         loads.finish(1, 1, 1);
-        assertFounded(NEWER + " at 1");
+        assertFounded(NEWER + "_7_1799140205000 at 1");
     }
 
     @ParameterizedTest
