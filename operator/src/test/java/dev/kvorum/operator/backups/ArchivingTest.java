@@ -64,6 +64,17 @@ class ArchivingTest {
     }
 
     @Test
+    void aNodeIsCalledTooOldOnlyIfItReportsNoLog() {
+        log.halt("starting", "nodes_too_old");
+        backups.backUpTo(S3, "continuous: {}");
+        ground.assertCondition(ARCHIVING, "ChangeLogStarting", "confirm");
+        assertThat(events("Warning")).isEmpty();
+
+        log.oldPods.add("demo-zone-c-0");
+        ground.runUntilIdle().assertCondition(ARCHIVING, "NodesTooOld", "spec.image");
+    }
+
+    @Test
     void theStartIsNoWarningUnlessItFails() {
         log.halt("starting", null);
         backups.backUpTo(S3, "continuous: {}");
@@ -87,7 +98,8 @@ class ArchivingTest {
             assertThat(Duration.between(shownPoint(), log.newest())).isLessThan(Duration.ofSeconds(45));
         }
         assertThat(writes).isBetween(10, 14);
-        ground.assertCondition(ARCHIVING, "PointsCurrent", "since " + ground.continuous().restorableFrom());
+        ground.assertCondition(
+                ARCHIVING, "PointsCurrent", "since " + ground.continuous().restorableFrom());
     }
 
     @ParameterizedTest
@@ -133,7 +145,9 @@ class ArchivingTest {
         ground.runAfter(Duration.ofSeconds(20)).assertCondition(ARCHIVING, "PointsCurrent", "any time");
         ground.runAfter(Duration.ofMinutes(2))
                 .assertCondition(
-                        ARCHIVING, "AuthoritySilent", "point is " + ground.continuous().newestPoint());
+                        ARCHIVING,
+                        "AuthoritySilent",
+                        "point is " + ground.continuous().newestPoint());
     }
 
     @Test

@@ -6,6 +6,8 @@ import dev.kvorum.operator.node.LoadReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The change log that fake nodes report. Until a test starts it they report none, like those of release 0.3.0. */
@@ -14,6 +16,9 @@ public final class FakeLog {
     public long intervalMs = 5_000;
     public long gaps;
     public boolean settled = true;
+
+    /** The pods whose nodes report no log although the others do. */
+    public final Set<String> oldPods = new TreeSet<>();
 
     /** How far the nodes' clock is ahead of the operator's. */
     public Duration skew = Duration.ZERO;

@@ -199,7 +199,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                 keys.report(door.host()),
                 loads.report(volume.id, keys.report(door.host())),
                 largeShards,
-                document == null ? null : log.report());
+                document == null || log.oldPods.contains(volume.pod) ? null : log.report());
     }
 
     @Override

@@ -16,6 +16,7 @@ import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.store.Stores;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -92,22 +93,26 @@ public final class Archiving {
 
     private Remark judge() {
         if (Sleep.isOn(seen)) {
-            return new Remark(Reason.ASLEEP, "the KVCluster is asleep" + newest(former.newestPoint()));
+            String last = report.map(ChangeLogReport::newestPoint).orElse(former.newestPoint());
+            return new Remark(Reason.ASLEEP, "the KVCluster is asleep" + newest(last));
         }
-        var stores = new Stores(seen);
         // Nodes keep the files of an unchanged store while its Secret is bad, so their log may be healthy.
         return report.map(this::reported)
-                .or(() -> stores.backupProblem().map(why -> new Remark(Reason.STORE_MISCONFIGURED, why)))
-                .orElseGet(() -> seen.leader().isPresent() ? notBegun(stores) : leaderless());
+                .or(() -> new Stores(seen).backupProblem().map(why -> new Remark(Reason.STORE_MISCONFIGURED, why)))
+                .orElseGet(() -> seen.leader().isPresent() ? notBegun() : leaderless());
     }
 
     /** Older nodes ignore the settings: they report the new files, but no change log. */
-    private Remark notBegun(Stores stores) {
-        String old = seen.pods().stream()
-                .filter(pod -> pod.answer().lacksKeys()
-                        || (isMemberWithoutLog(pod) && !stores.awaited().contains(pod.name())))
+    private String oldNodes() {
+        List<String> awaited = new Stores(seen).awaited();
+        return seen.pods().stream()
+                .filter(pod -> pod.answer().lacksKeys() || (isMemberWithoutLog(pod) && !awaited.contains(pod.name())))
                 .map(PodSeen::name)
                 .collect(Collectors.joining(", "));
+    }
+
+    private Remark notBegun() {
+        String old = oldNodes();
         if (!old.isEmpty()) {
             return new Remark(
                     Reason.NODES_TOO_OLD,
@@ -153,6 +158,13 @@ public final class Archiving {
                                     .orElse(""));
         }
         if (log.is(ChangeLogReport.STARTING)) {
+            // The leader also takes a node for too old until it has heard which feature level that one supports.
+            if (problem.filter(why -> why.reason() == Reason.NODES_TOO_OLD).isPresent()
+                    && oldNodes().isEmpty()) {
+                return new Remark(
+                        Reason.CHANGE_LOG_STARTING,
+                        "waiting for all nodes to confirm that they support the change log");
+            }
             return problem.orElse(new Remark(
                     Reason.CHANGE_LOG_STARTING,
                     "recovery points begin when a backup that the nodes start by themselves has completed"));
