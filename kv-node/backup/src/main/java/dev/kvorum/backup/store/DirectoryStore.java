@@ -134,8 +134,8 @@ final class DirectoryStore implements BackupStore {
             if (Files.deleteIfExists(file)) {
                 DurableFiles.syncDirectory(parent(file));
             }
-            if (!parent(file).equals(prefix)) {
-                Files.delete(parent(file));
+            for (Path above = parent(file); !above.equals(prefix); above = parent(above)) {
+                Files.delete(above);
             }
         } catch (DirectoryNotEmptyException | NoSuchFileException staysOrIsGone) {
             // The file is gone either way.
