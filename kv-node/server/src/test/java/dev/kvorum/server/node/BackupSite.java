@@ -38,11 +38,17 @@ final class BackupSite implements AutoCloseable {
     private final int count;
 
     BackupSite(Path directory, int count) throws Exception {
+        this(directory, count, Map.of());
+    }
+
+    BackupSite(Path directory, int count, Map<String, String> variables) throws Exception {
         this.count = count;
         store = Files.createDirectories(directory.resolve("backups"));
         keys = directory.resolve("keys");
         writeKeys("directory: " + store, KEY);
-        nodes = new LoopbackNodes(directory, Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_LOOPS", "1"), count);
+        var environment = new TreeMap<>(Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_LOOPS", "1"));
+        environment.putAll(variables);
+        nodes = new LoopbackNodes(directory, environment, count);
         nodes.buckets.add(BucketSettings.led("led").withDatabase(1));
         admin = new Administrator(nodes);
     }
@@ -59,6 +65,11 @@ final class BackupSite implements AutoCloseable {
 
     void use(String settings) {
         use(settings, KEY);
+    }
+
+    void useUnencrypted(String settings) throws IOException {
+        Files.delete(keys.resolve("backup-key-current"));
+        use(settings, "");
     }
 
     private void use(String settings, String key) {
@@ -81,6 +92,7 @@ final class BackupSite implements AutoCloseable {
                         "backup-secret-access-key",
                         "made-up")
                 .forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        files.values().removeIf(content -> content.length == 0);
         KeyFiles.write(keys, files);
     }
 
