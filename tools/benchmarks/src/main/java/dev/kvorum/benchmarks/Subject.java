@@ -30,6 +30,7 @@ final class Subject {
     private static final String VALKEY = "valkey";
     private static final String OPEN = "open";
     private static final String QUORUM = "quorum";
+    private static final String UNLOGGED = "unlogged";
     private static final String ETCD = "etcd";
     private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra", VALKEY);
     private static final List<String> LIBRARIES = List.of("vertx-redis", "jedis", "jedis-pipeline");
@@ -76,6 +77,9 @@ final class Subject {
             description = "uses TLS between the nodes, and requires TLS and authentication of clients")
     private boolean isClosed;
 
+    @Option(names = "--change-log", description = "switches on continuous backup, encrypted, into a local directory")
+    private boolean isLogged;
+
     @Option(names = "--leader", description = "sends the load to a leader bucket")
     private boolean isLeader;
 
@@ -110,10 +114,11 @@ final class Subject {
 
     @Option(
             names = "--against",
-            paramLabel = "JAR|valkey|etcd|open|quorum",
+            paramLabel = "JAR|valkey|etcd|open|quorum|unlogged",
             description =
                     "also starts a cluster from this server jar of another build, Valkey or etcd, measures both in"
-                            + " turn, and prints ratios; open and quorum are this build without --closed or --leader")
+                            + " turn, and prints ratios; open, quorum and unlogged are this build without --closed,"
+                            + " --leader or --change-log")
     private @Nullable Path against;
 
     @Option(
@@ -138,6 +143,9 @@ final class Subject {
         checkCluster();
         checkClient();
         checkZones();
+        require(isLogged || !isAgainst(UNLOGGED), "--against unlogged needs --change-log");
+        require(!isLogged || startsKvorum(), "--change-log is only for Kvorum nodes that the bench starts");
+        require(!isLogged || (!isClosed && !isCold), "--change-log takes neither --closed nor --cold");
         require(!isLeader || redis == null, "--leader and --redis each choose the bucket: give one of them");
         require(isClosed || !isAgainst(OPEN), "--against open needs --closed");
         require(!isClosed || startsKvorum(), "--closed is only for Kvorum nodes that the bench starts");
@@ -201,6 +209,7 @@ final class Subject {
 
     void checkCopy() {
         require(!isClosed, "--copy takes no --closed");
+        require(!isLogged, "--copy takes no --change-log");
         require(!isLed(), "--copy takes no " + bucketOption());
         require(!hasZones, "--copy takes no --zones");
         require(
@@ -216,7 +225,8 @@ final class Subject {
     void checkOtherJar() {
         require(
                 against == null || !isAgainstJar() || Files.isRegularFile(against),
-                "--against takes valkey, etcd, open, quorum or a server's jar, and there is no file at " + against);
+                "--against takes valkey, etcd, open, quorum, unlogged or a server's jar, and there is no file at "
+                        + against);
     }
 
     void checkFailingLogins() {
@@ -252,6 +262,9 @@ final class Subject {
     }
 
     private Servers startKvorum() {
+        if (isLogged) {
+            return KvorumCluster.startLogged(shape(home()), bucket());
+        }
         if (isLed()) {
             return KvorumCluster.startWith(shape(home()), List.of(bucket()));
         }
@@ -333,7 +346,7 @@ final class Subject {
 
     KvorumCluster startOtherBuild() {
         if (!isAgainstJar()) {
-            return KvorumCluster.startSecond(shape(home()));
+            return KvorumCluster.startSecond(shape(home()), isAgainst(UNLOGGED) ? bucket() : Kind.QUORUM);
         }
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
         var other = new KvorumCluster.Shape(Objects.requireNonNull(against), size, loops, read, hasDefaultJit);
@@ -428,7 +441,11 @@ final class Subject {
     }
 
     private boolean isAgainstJar() {
-        return against != null && !isAgainstOtherStore() && !isAgainst(OPEN) && !isAgainst(QUORUM);
+        return against != null
+                && !isAgainstOtherStore()
+                && !isAgainst(OPEN)
+                && !isAgainst(QUORUM)
+                && !isAgainst(UNLOGGED);
     }
 
     /** The connections of the Java client to each node; 0 if it is not used. */

@@ -16,9 +16,15 @@ public final class Backups {
 
     /** Writes a keys directory that names an encrypted store, and returns it. Both are deleted with the cluster. */
     public static String temporaryStore(KvorumCluster cluster) {
+        return temporaryStore(cluster, "");
+    }
+
+    /** @param settings further lines of {@code backup.yaml} */
+    static String temporaryStore(KvorumCluster cluster, String settings) {
+        String file = "directory: " + cluster.directory("backups") + "\n" + settings;
         Path directory = cluster.directory("backup-keys");
         var files = new Keys(Policy.OPEN, new TreeMap<>(), null, List.of()).files();
-        files.put("backup.yaml", ("directory: " + cluster.directory("backups")).getBytes(StandardCharsets.UTF_8));
+        files.put("backup.yaml", file.getBytes(StandardCharsets.UTF_8));
         files.put("backup-key-current", new byte[32]);
         KeyFiles.write(directory, files);
         return directory.toString();

@@ -64,6 +64,11 @@ public final class KvorumAdmin {
                 .orElse(0);
     }
 
+    /** Empty while the first node shows none. */
+    JsonObject changeLog() {
+        return find(0, "node").map(seen -> seen.getJsonObject("changeLog")).orElseGet(JsonObject::new);
+    }
+
     boolean knowsAUser(int node) {
         return find(node, "users")
                 .filter(seen -> !seen.getJsonArray("users").isEmpty())

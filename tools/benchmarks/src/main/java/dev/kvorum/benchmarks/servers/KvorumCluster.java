@@ -74,6 +74,7 @@ public final class KvorumCluster implements Servers {
     private JsonObject document = new JsonObject();
     private Map<String, String> settings = Map.of();
     private Entrance entrance = Entrance.OPEN;
+    private boolean isLogged;
 
     private KvorumCluster(OwnProcesses processes, Shape shape, String subnet) {
         this.processes = processes;
@@ -96,6 +97,11 @@ public final class KvorumCluster implements Servers {
     /** Like {@link #start(Shape)}, but with these buckets as databases 0, 1 and so on. The first is the default. */
     public static Servers startWith(Shape shape, List<Kind> buckets) {
         return start(shape, "127.8.0.", cluster -> cluster.foundIn(buckets));
+    }
+
+    /** Like {@link #startWith}, but with continuous backup. Returns when there is a recovery point. */
+    public static Servers startLogged(Shape shape, Kind bucket) {
+        return start(shape, "127.8.0.", cluster -> cluster.foundLogged(bucket));
     }
 
     /** Like {@link #start(Shape)}, but with a bucket of each {@link BucketKind}, and a store for backups. */
@@ -147,6 +153,25 @@ public final class KvorumCluster implements Servers {
             bucket.put(kind.word(), true).put("maxPairBytes", 131_072);
         }
         return bucket;
+    }
+
+    private KvorumCluster foundLogged(Kind bucket) {
+        settings = Map.of("KV_NODE_KEYS", Backups.temporaryStore(this, "continuous: true"));
+        isLogged = true;
+        foundIn(List.of(bucket));
+        processes.await(0, patience(), () -> admin.changeLog().containsKey("newestPoint"));
+        return this;
+    }
+
+    /** A node that had dropped its changes would have done less work, so the figures would flatter the log. */
+    private void reportChangeLog() {
+        int nodes = shape.nodes();
+        System.out.printf(
+                "change log: %d files, %d bytes, %d drops, %d gaps%n",
+                admin.sum(nodes, "change_log_files_total"),
+                admin.sum(nodes, "change_log_uploaded_bytes_total"),
+                admin.sum(nodes, "change_log_drops_total"),
+                admin.reading(0, "change_log_gaps_total"));
     }
 
     private KvorumCluster foundMixed() {
@@ -330,7 +355,11 @@ public final class KvorumCluster implements Servers {
 
     @Override
     public void close() {
-        processes.close();
+        try (processes) {
+            if (isLogged) {
+                reportChangeLog();
+            }
+        }
     }
 
     public void awaitSteady(int node) {
