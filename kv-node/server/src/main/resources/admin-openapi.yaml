@@ -596,6 +596,21 @@ components:
         nodes: {type: array, items: {type: string}}
         settings: {$ref: '#/components/schemas/Settings'}
         restore: {$ref: '#/components/schemas/Loading', description: The progress of a search or load on an empty node.}
+        changeLog: {$ref: '#/components/schemas/ChangeLog', description: Absent until continuous backup is configured.}
+    ChangeLog:
+      type: object
+      required: [state, intervalMs, gaps, settled, backlogBytes, backlogLimitBytes]
+      properties:
+        state: {type: string, enum: [starting, archiving, blocked, gap, 'off']}
+        intervalMs: {type: integer, format: int64}
+        newestPoint: {type: string, description: The time of the newest recovery point; absent without one.}
+        newestPointAgeMs: {type: integer, format: int64}
+        restorableFrom: {type: string, description: The first point since the last gap or pause.}
+        gaps: {type: integer, format: int64}
+        problem: {type: object, description: The `code` and `message` of what keeps the log from making points.}
+        settled: {type: boolean, description: Whether one node can stop without the risk of a gap.}
+        backlogBytes: {type: integer, format: int64}
+        backlogLimitBytes: {type: integer, format: int64}
     Sizes:
       type: object
       properties:
