@@ -63,6 +63,30 @@ class BackupFilesTest {
     }
 
     @Test
+    void continuousBackupIsOffUnlessItIsSwitchedOn() {
+        assertThat(BackupFiles.NONE.continuousSettings()).isEmpty();
+        assertThat(inDirectory("continuousInterval: 1s").continuousSettings()).isEmpty();
+        assertThat(inDirectory("continuous: true").continuousSettings())
+                .contains(new ContinuousSettings(5_000, BackupSettings.FOR_EVER_MS));
+        assertThat(inDirectory("continuous: true\ncontinuousInterval: 10m\ncontinuousKeep: 2d")
+                        .continuousSettings())
+                .contains(new ContinuousSettings(600_000, 172_800_000));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"continuousInterval, 999ms", "continuousInterval, 11m", "continuousKeep, 0s", "continuousKeep, 2"})
+    void aMistakeInContinuousBackupLeavesBackupsAlone(String field, String value) {
+        BackupFiles files = inDirectory("continuous: true\n" + field + ": " + value);
+
+        assertThatThrownBy(files::continuousSettings).hasMessageContainingAll("backup.yaml", field + " must");
+        assertThat(files.backup()).isPresent();
+    }
+
+    private static BackupFiles inDirectory(String settings) {
+        return new BackupFiles(Map.of("backup.yaml", bytes("directory: /mnt/b\n" + settings)));
+    }
+
+    @Test
     void aMistakeInTheRestoreStoreLeavesBackupsAlone() {
         var files = new BackupFiles(Map.of(
                 "backup.yaml",
