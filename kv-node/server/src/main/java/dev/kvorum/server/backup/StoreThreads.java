@@ -53,6 +53,7 @@ final class StoreThreads {
     private volatile Optional<BackupSettings> settings = Optional.empty();
     private String job = "";
     private String keyId = "";
+    private long logKeepMs = BackupSettings.FOR_EVER_MS;
     private @Nullable SharedArchive store;
     private final SharedCall<Catalogue> listing = new SharedCall<>(() -> look(Archive::catalogue));
 
@@ -68,6 +69,7 @@ final class StoreThreads {
         if (!presentJob.equals(job) || !present.equals(files)) {
             job = presentJob;
             files = present;
+            logKeepMs = logKeepMs();
             releaseStore();
             try {
                 settings = present.backup();
@@ -86,7 +88,7 @@ final class StoreThreads {
     }
 
     JobInput.Policy policy(Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {
-        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope, known.keepMs()))
+        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope, logKeepMs))
                 .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", origin, scope));
     }
 
@@ -138,11 +140,7 @@ final class StoreThreads {
 
     /** For how long points are kept, by the keys directory as it is now. */
     long logKeepMs() {
-        try {
-            return keyring.backupFiles().backup().map(BackupSettings::keepMs).orElse(BackupSettings.FOR_EVER_MS);
-        } catch (InvalidKeys namedByEachTask) {
-            return BackupSettings.FOR_EVER_MS;
-        }
+        return LogPolicy.of(keyring.backupFiles()).keepMs();
     }
 
     <T> Future<T> call(Supplier<T> blocking) {

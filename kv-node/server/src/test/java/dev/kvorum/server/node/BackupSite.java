@@ -28,7 +28,7 @@ final class BackupSite implements AutoCloseable {
         WRONG_KEY
     }
 
-    private static final String KEY = "7".repeat(64);
+    static final String KEY = "7".repeat(64);
 
     final Path store;
     final LoopbackNodes nodes;
@@ -41,7 +41,7 @@ final class BackupSite implements AutoCloseable {
         this.count = count;
         store = Files.createDirectories(directory.resolve("backups"));
         keys = directory.resolve("keys");
-        writeKeys("directory: " + store, KEY);
+        writeKeys(keys, "directory: " + store, KEY);
         nodes = new LoopbackNodes(directory, Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_LOOPS", "1"), count);
         nodes.buckets.add(BucketSettings.led("led").withDatabase(1));
         admin = new Administrator(nodes);
@@ -62,12 +62,12 @@ final class BackupSite implements AutoCloseable {
     }
 
     private void use(String settings, String key) {
-        writeKeys(settings, key);
+        writeKeys(keys, settings, key);
         IntStream.range(0, count)
                 .forEach(node -> nodes.server(node).config().doors().keyring().reread());
     }
 
-    private void writeKeys(String settings, String key) {
+    static void writeKeys(Path keys, String settings, String key) {
         var files = new TreeMap<String, byte[]>();
         Map.of(
                         "policy.yaml",
