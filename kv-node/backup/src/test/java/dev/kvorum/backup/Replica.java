@@ -79,8 +79,16 @@ final class Replica implements AutoCloseable {
 
     /** The same key and size give the same object. Size 0 removes the key. */
     void put(IntStream numbers, int valueBytes) throws IOException {
-        List<Change> changes =
-                numbers.mapToObj(number -> change(number, valueBytes)).toList();
+        submit(numbers.mapToObj(number -> change(number, valueBytes)).toList());
+    }
+
+    void put(Map<Key, KvObject> objects) throws IOException {
+        submit(objects.entrySet().stream()
+                .map(each -> change(each.getKey(), each.getValue()))
+                .toList());
+    }
+
+    private void submit(List<Change> changes) throws IOException {
         var awaited = new AwaitedCommit("objects");
         awaited.await(storage.submit(new WriteOp(new Change.Together(changes), Durability.OS, 0, awaited)));
     }
@@ -93,6 +101,10 @@ final class Replica implements AutoCloseable {
         KvObject next = valueBytes == 0
                 ? KvObject.ABSENT
                 : KvObject.ABSENT.overwriteAll(new Sibling(new Dot(1, 1), Kind.BYTES, "", 0, 1, new byte[0], value));
+        return change(key, next);
+    }
+
+    private Change change(Key key, KvObject next) {
         long hash = HashTree.change(key, held.getOrDefault(key, KvObject.ABSENT), next);
         byte[] stored = StoredKey.of(key.slot(), key.bucket(), key.bytes());
         held.put(key, next);

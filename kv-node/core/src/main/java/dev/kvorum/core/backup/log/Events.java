@@ -104,7 +104,7 @@ public final class Events {
     private static long usual(long[] counts, int end) {
         long[] before = Arrays.copyOfRange(counts, Math.max(0, end - COMPARED), end);
         Arrays.sort(before);
-        return before[(before.length - 1) * 9 / 10];
+        return before[before.length * 9 / 10];
     }
 
     /** The manifests that tell the events' buckets. */

@@ -4,15 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandResult;
+import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.authority.state.AuthorityState;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.PointRef;
+import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.job.Findings;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +43,36 @@ class RestoreJobTest {
         keepOneKeyOfEachRange(-1);
         assertThat(nodes.run(restoreInto("default")).setback().message())
                 .isEqualTo("8 keys exist already, and were kept");
+    }
+
+    @Test
+    void aRestoreToATimeNeedsItsLevelAndKeepsItsPointThroughRestarts() {
+        nodes.logs.put(
+                Cluster.ID,
+                List.of(
+                        new PointName(1, 5_000, new Base(backup, 1), PointName.Link.BEGINS, false, 0),
+                        new PointName(2, 10_000, new Base(backup, 1), PointName.Link.CONTINUES, false, 0)));
+        assertThat(nodes.change(new JobChange.Ask("id", restoreAt(7_000), 1)))
+                .isInstanceOf(CommandResult.Refused.class);
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        assertThat(nodes.run(restoreAt(10_001)).setback().code()).isEqualTo("no_point");
+        assertThat(nodes.jobs().needsFull()).isFalse();
+
+        nodes.fail(JobEffect.ReadRange.class, Code.STORE_SLOW);
+        String id = nodes.run(restoreAt(7_000)).id();
+        nodes.logs.clear();
+        nodes.restartAll();
+        List<RestoreSource> read = new ArrayList<>();
+        nodes.fault = (_, task) -> {
+            if (task instanceof JobEffect.ReadRange range) {
+                read.add(range.source());
+            }
+            return null;
+        };
+        nodes.pass(10);
+
+        assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
+        assertThat(read).extracting(RestoreSource::point).containsOnly(new PointRef(1, 5_000));
     }
 
     @Test
@@ -93,6 +131,12 @@ class RestoreJobTest {
                     ? new JobInput.Advanced(task.task(), 1)
                     : new JobInput.RangeRead(task.task(), 0, 0, 0, 1, Findings.one(Findings.Kind.DIFFERENT, "'key'"));
         };
+    }
+
+    private static JobOrder restoreAt(long timeMs) {
+        var keys = new JobOrder.Selection("default", "", "default", false);
+        return new JobOrder(
+                JobOrder.Kind.RESTORE, "at-" + timeMs, false, "latest", JobOrder.ANY_TIME, keys, OptionalLong.of(timeMs));
     }
 
     private JobOrder restoreInto(String bucket) {
