@@ -65,7 +65,7 @@ final class UndoneFlush implements AutoCloseable {
         String at = timeBeforeTheFlush();
         String result = kvorum("restore", "--bucket", "redis", "--at", at, "--into", "redis-restored");
         System.out.println(result);
-        assertThat(result).contains(at, "completed").doesNotContain("not restored", "kept");
+        assertThat(result).contains(at, "completed").doesNotContain("not restored", "kept", "latest backup");
 
         ground.edit("kvcluster/" + cluster.name(), """
                 {'op':'add','path':'/spec/buckets/-','value':{'name':'redis-restored','redis':true,'crossSlot':true}}""");

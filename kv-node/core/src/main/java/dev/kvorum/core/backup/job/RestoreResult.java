@@ -65,7 +65,10 @@ final class RestoreResult {
     }
 
     private boolean isOfLatestBackup() {
-        return job.order().backup().equals(Catalogue.LATEST) && job.order().beforeMs() == JobOrder.ANY_TIME;
+        JobOrder order = job.order();
+        return order.backup().equals(Catalogue.LATEST)
+                && order.beforeMs() == JobOrder.ANY_TIME
+                && order.atMs().isEmpty();
     }
 
     private void tell(Kind kind, String what) {
