@@ -2,8 +2,8 @@ package dev.kvorum.operator.backups.plan;
 
 import dev.kvorum.crds.KVBackup;
 import dev.kvorum.crds.KVRestore;
-import dev.kvorum.crds.backup.JobStatus.Phase;
 import dev.kvorum.crds.backup.JobStatus;
+import dev.kvorum.crds.backup.JobStatus.Phase;
 import dev.kvorum.crds.backup.KVBackupSpec;
 import dev.kvorum.crds.backup.KVRestoreSpec;
 import dev.kvorum.crds.backup.Restore;
