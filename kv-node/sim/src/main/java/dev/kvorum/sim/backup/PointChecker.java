@@ -20,6 +20,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.Dot;
 import dev.kvorum.core.version.KvObject;
@@ -32,9 +33,11 @@ import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.WallClock;
 import dev.kvorum.sim.world.World;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,10 +59,14 @@ final class PointChecker {
      * An attempt that has ended with a manifest, or has found that the last one still holds.
      *
      * @param timedUs when the authority's leader read the clock for the point's time
+     * @param lostSets the replica sets since the point before, of which a majority has lost its records meanwhile
      */
-    private record Attempt(long beganUs, long timedUs, List<BucketSettings> buckets, boolean isAmidFaults) {}
+    private record Attempt(long beganUs, long timedUs, List<BucketSettings> buckets, boolean isAmidFaults, List<List<NodeId>> lostSets) {}
 
     private record Written(Key key, Dot dot) {}
+
+    /** A node that is only away counts as failed after so many attempts without a point (rule P10). */
+    private static final int PATIENT_FAILURES = 7;
 
     final DecidedRounds rounds;
 
@@ -81,6 +88,9 @@ final class PointChecker {
 
     private final Map<NodeId, Long> savedUs = new HashMap<>();
 
+    /** The replica sets since the last completed attempt. */
+    private final Map<List<NodeId>, Long> setsSinceUs = new LinkedHashMap<>();
+
     private long beganUs;
     private long timedUs;
 
@@ -92,6 +102,7 @@ final class PointChecker {
 
     private long awaitedSinceUs = Long.MAX_VALUE;
     private long prunedUpTo;
+    private int failuresInRow;
     private boolean hasFaults;
     private long restored;
     private long amidFaults;
@@ -148,7 +159,7 @@ final class PointChecker {
     }
 
     private boolean isLed(Key key) {
-        return world.authority().latest().buckets().get(key.baseBucket()).isLed();
+        return world.decisions().newest().buckets().get(key.baseBucket()).isLed();
     }
 
     void onTimed(LogChange.Proceed proceed, long readUs) {
@@ -160,11 +171,15 @@ final class PointChecker {
     void onAgreed(Agreed agreed) {
         ChangeLog before = agreed.before().changeLog();
         ChangeLog after = agreed.after().changeLog();
-        boolean isRewritten = agreed.answer() instanceof CommandResult.LossAccepted
+        boolean isRewritten = (agreed.answer() instanceof CommandResult.LossAccepted accepted
+ && agreed.before().shards().get(accepted.shard()).loss() == Loss.POSSIBLE)
                 || (agreed.before().isFounded()
                         && agreed.before().charter().generation()
                                 != agreed.after().charter().generation());
         rewrittenUs = isRewritten ? nowUs() : rewrittenUs;
+        if (agreed.after().epoch() != agreed.before().epoch()) {
+            noteSets(agreed.after());
+        }
         LogChange change = agreed.entry().command() instanceof Command.ChangeTheLog(LogChange it) ? it : null;
         if (before.bases().isSound() && !after.bases().isSound() && !isRewritten) {
             requireCause(change, agreed.before());
@@ -178,17 +193,20 @@ final class PointChecker {
             timedUs = Objects.requireNonNull(timesReadUs.get((LogChange.Proceed) change));
         } else if (was != null && is == null && after.completed() == was.interval()) {
             onCompleted(was, before, agreed.after());
-        } else if (was != null && is == null && was.base() != null) {
-            skipped++;
+        } else if (was != null && is == null) {
+            failuresInRow++;
+            skipped += was.base() == null ? 0 : 1;
         }
     }
 
     /** Apart from a change of the settings, only a majority of a replica set can break the log. */
     private void requireCause(@Nullable LogChange change, AuthorityState state) {
+        Closing closing = state.changeLog().closing();
         Predicate<NodeId> hasFailed = node -> {
             NodeEntry entry = state.node(node);
             return entry == null
                     || !entry.isCurrent()
+                    || (failuresInRow >= PATIENT_FAILURES && closing != null && !closing.closed().contains(node))
                     || lostUs.getOrDefault(node, 0L) >= savedUs.getOrDefault(node, 0L);
         };
         boolean hasCause = Stream.<Collection<NodeId>>concat(
@@ -206,10 +224,13 @@ final class PointChecker {
         if (!world.nodes().stream().map(Node::id).allMatch(closing.closed()::contains)) {
             failedUs = nowUs();
         }
-        var attempt = new Attempt(beganUs, timedUs, state.buckets(), hasFaults);
+        var attempt = new Attempt(beganUs, timedUs, state.buckets(), hasFaults, lostSets());
+        setsSinceUs.clear();
+        noteSets(state);
         ChangeLog log = state.changeLog();
         Point point = log.unwritten();
         Base base = point == null ? null : point.name().base();
+        failuresInRow = log.trouble().failures() > 0 ? failuresInRow + 1 : 0;
         if (point != null) {
             Violation.unless(store.hasFilesOf(point), "R6: %s is committed without its files", point.name());
             committed.put(point.name().sequence(), point);
@@ -218,13 +239,31 @@ final class PointChecker {
         if (base != null) {
             Violation.unless(
                     beginningOf(base).us() >= rewrittenUs,
-                    "R10: %s builds on a backup from before an accepted loss or a recovery by force",
-                    point);
+                    "R10: a point builds on %s from before an accepted loss or a recovery by force",
+                    base);
         } else if (point == null && log.tail().pointMs() != before.tail().pointMs()) {
             onPoint(Objects.requireNonNull(log.tail().last()), attempt);
         } else if (closing.base() != null) {
             skipped++;
         }
+    }
+
+    private void noteSets(AuthorityState state) {
+        state.rows().forEach(row -> setsSinceUs.putIfAbsent(row.replicas(), nowUs()));
+    }
+
+    private List<List<NodeId>> lostSets() {
+        List<List<NodeId>> lost = new ArrayList<>();
+        setsSinceUs.forEach((set, sinceUs) -> {
+            long count = set.stream()
+                    .map(node -> lostUs.getOrDefault(node, 0L))
+                    .filter(us -> us > sinceUs && us < beganUs)
+                    .count();
+            if (count > world.settings().factor() / 2) {
+                lost.add(set);
+            }
+        });
+        return lost;
     }
 
     private CutChecker.Beginning beginningOf(Base base) {
@@ -337,6 +376,8 @@ final class PointChecker {
                         new QuorumPointChecker.Bounds(beginningOf(plan.base()), attempt.beganUs, failedUs, deadMs),
                         result.objects(),
                         result.merged());
+        // Most such points have all writes by luck, because the last replica has had them too.
+        Violation.unless(attempt.lostSets.isEmpty(), "R10: a point follows the failure of most of %s", attempt.lostSets);
         restored++;
         amidFaults += attempt.isAmidFaults ? 1 : 0;
     }

@@ -14,6 +14,7 @@ import dev.kvorum.sim.authority.Agreed;
 import dev.kvorum.sim.course.Blows;
 import dev.kvorum.sim.course.Patience;
 import dev.kvorum.sim.course.PointTally;
+import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.world.Node;
@@ -56,10 +57,9 @@ public final class PointRun {
     private final int bufferBytes;
     private final int intervalMs;
     private final int refusalsPerMille;
-    private final int faultyBacklogBytes;
 
     private LogSettings settings = LogSettings.OFF;
-    private int backlogBytes = NO_LIMIT;
+    private int backlogBytes;
     private boolean hasFaults;
     private boolean isResting;
 
@@ -86,7 +86,7 @@ public final class PointRun {
         bufferBytes = dice.of(1, 500, 20_000, NO_LIMIT);
         boolean mayDrop = aim != Aim.AT_RESTARTS && dice.chance(400);
         refusalsPerMille = mayDrop ? dice.of(0, 5, 20) / (bufferBytes == 1 ? 4 : 1) : 0;
-        faultyBacklogBytes = mayDrop ? dice.of(5_000, 50_000, 1_000_000, NO_LIMIT) : NO_LIMIT;
+        backlogBytes = mayDrop ? dice.of(5_000, 50_000, 1_000_000, NO_LIMIT) : NO_LIMIT;
         beginsAmidFaults = aim != Aim.AT_RESTARTS && dice.chance(150);
         backups.outlastFaults();
         world.authority().listen(this::onAgreed);
@@ -112,12 +112,12 @@ public final class PointRun {
         }
     }
 
-    public void begin() {
+    /** @param moveHome gives some shard another leader */
+    public void begin(Action moveHome) {
         hasFaults = true;
         checker.onFaultsBegun();
-        backlogBytes = faultyBacklogBytes;
         backups.begin();
-        ambushes.begin();
+        ambushes.begin(moveHome);
         if (!settings.isOn()) {
             blows.after(dice.between(0, 2_000), () -> settings = new LogSettings(intervalMs, "first"));
         } else if (aim != Aim.AT_RESTARTS && dice.chance(100)) {
@@ -140,7 +140,7 @@ public final class PointRun {
         blows.end();
         ambushes.end();
         backups.heal();
-        settings = settings.isOn() ? settings : new LogSettings(intervalMs, "first");
+        settings = new LogSettings(Math.max(intervalMs, 1_000), settings.isOn() ? settings.store() : "first");
     }
 
     /** Called when all faults have ended, and all clocks are right. From then on points are seldom, to save time. */
@@ -210,17 +210,16 @@ public final class PointRun {
         return world.schedule().nowUs();
     }
 
-    long tickUs() {
-        return isResting ? dice.between(100_000L, 300_000L) : dice.between(10_000L, 100_000L) + ambushes.lagUs();
+    long tickUs(Node node) {
+        return isResting ? dice.between(100_000L, 300_000L) : dice.between(10_000L, 100_000L) + ambushes.lagUs(node);
     }
 
-    /** The limit of the backlog falls only while the nodes keep next to nothing. */
     LogInput.Policy policy() {
         return new LogInput.Policy(settings, keepMs, backlogBytes, bufferBytes);
     }
 
-    boolean refusesBatch() {
-        return hasFaults && dice.chance(refusalsPerMille);
+    boolean refusesBatch(Node node) {
+        return hasFaults && (ambushes.refusesBatch(node) || dice.chance(refusalsPerMille));
     }
 
     void requireStore(String name) {
