@@ -68,7 +68,8 @@ final class UndoneFlush implements AutoCloseable {
         assertThat(result).contains(at, "completed").doesNotContain("not restored", "kept", "latest backup");
 
         ground.edit("kvcluster/" + cluster.name(), """
-                {'op':'add','path':'/spec/buckets/-','value':{'name':'redis-restored','redis':true,'crossSlot':true}}""");
+                {'op':'add','path':'/spec/buckets/-',
+                 'value':{'name':'redis-restored','redis':true,'crossSlot':true}}""");
         switchTo("redis-restored");
         assertRestored(app, before, safeOrders);
         switchTo("redis");

@@ -12,7 +12,7 @@ public sealed interface JobOrder {
     /** Rehearses the latest backup. */
     record Rehearse(String name) implements JobOrder {}
 
-    /** Writes keys of a backup into the running cluster. It has one of {@code backup}, {@code before} and {@code at}. */
+    /** Writes keys into the running cluster. It has one of {@code backup}, {@code before} and {@code at}. */
     @JsonInclude(JsonInclude.Include.NON_NULL)
     record Restore(
             String name,
