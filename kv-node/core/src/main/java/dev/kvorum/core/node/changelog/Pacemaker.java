@@ -96,6 +96,7 @@ final class Pacemaker {
                 || !log.bases().isSound()
                 || log.completed() != log.open() - 1
                 || log.coverage().broken().stream().anyMatch(desk.seen().alive()::contains)
+                || (!log.coverage().former().isEmpty() && desk.seen().state().history().running() == null)
                 || (log.bases().newest() != null && log.tail().rangeFromMs() == 0);
         return desk.nowMs() - beganAtMs >= log.settings().intervalMs()
                 || (isUrgent && waitedMs() >= LogConfig.doubled(desk.config.retryMs(), failed));
