@@ -65,6 +65,19 @@ public final class BackupFiles {
         return written;
     }
 
+    /** These files with the change log switched on. Without {@code keepMs}, it is kept as long as the backups. */
+    public BackupFiles continuous(long intervalMs, @Nullable Long keepMs) {
+        var more = new BackupFiles(files);
+        more.files.computeIfPresent(
+                BACKUP + SETTINGS,
+                (name, file) -> Fields.parse(file)
+                        .put("continuous", true)
+                        .put("continuousInterval", intervalMs + "ms")
+                        .put("continuousKeep", keepMs == null ? null : keepMs + "ms")
+                        .file());
+        return more;
+    }
+
     public SortedMap<String, byte[]> files() {
         return Collections.unmodifiableSortedMap(files);
     }
@@ -83,6 +96,20 @@ public final class BackupFiles {
                         fields.millis("fullEvery", BackupSettings.USUAL_FULL_EVERY_MS),
                         fields.millis("keep", BackupSettings.FOR_EVER_MS),
                         fields.bytes("bytesPerSecondPerNode", BackupSettings.USUAL_BYTES_PER_SECOND)));
+    }
+
+    /** Empty without continuous backup. Throws {@link InvalidKeys}, which leaves the backups in force. */
+    public Optional<ContinuousSettings> continuousSettings() {
+        return parsed(BACKUP, BackupFiles::continuousOf).flatMap(Function.identity());
+    }
+
+    private static Optional<ContinuousSettings> continuousOf(Fields fields) {
+        if (!fields.isTrue("continuous")) {
+            return Optional.empty();
+        }
+        return Optional.of(new ContinuousSettings(
+                fields.millis("continuousInterval", ContinuousSettings.USUAL_INTERVAL_MS),
+                fields.millis("continuousKeep", BackupSettings.FOR_EVER_MS)));
     }
 
     /** The store from which a cluster is founded; by default that of backups. Throws {@link InvalidKeys}. */

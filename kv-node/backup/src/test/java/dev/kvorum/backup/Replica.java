@@ -7,6 +7,8 @@ import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.lane.HashTree;
 import dev.kvorum.core.lane.clear.ClearMarks;
+import dev.kvorum.core.lane.cut.CutOrder;
+import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
@@ -77,8 +79,16 @@ final class Replica implements AutoCloseable {
 
     /** The same key and size give the same object. Size 0 removes the key. */
     void put(IntStream numbers, int valueBytes) throws IOException {
-        List<Change> changes =
-                numbers.mapToObj(number -> change(number, valueBytes)).toList();
+        submit(numbers.mapToObj(number -> change(number, valueBytes)).toList());
+    }
+
+    void put(Map<Key, KvObject> objects) throws IOException {
+        submit(objects.entrySet().stream()
+                .map(each -> change(each.getKey(), each.getValue()))
+                .toList());
+    }
+
+    private void submit(List<Change> changes) throws IOException {
         var awaited = new AwaitedCommit("objects");
         awaited.await(storage.submit(new WriteOp(new Change.Together(changes), Durability.OS, 0, awaited)));
     }
@@ -91,6 +101,10 @@ final class Replica implements AutoCloseable {
         KvObject next = valueBytes == 0
                 ? KvObject.ABSENT
                 : KvObject.ABSENT.overwriteAll(new Sibling(new Dot(1, 1), Kind.BYTES, "", 0, 1, new byte[0], value));
+        return change(key, next);
+    }
+
+    private Change change(Key key, KvObject next) {
         long hash = HashTree.change(key, held.getOrDefault(key, KvObject.ABSENT), next);
         byte[] stored = StoredKey.of(key.slot(), key.bucket(), key.bytes());
         held.put(key, next);
@@ -138,7 +152,7 @@ final class Replica implements AutoCloseable {
                 try (SlotExport export = storage.transfers().export(slots)) {
                     StoredRange earlier = finished.furthest(slots).orElse(null);
                     Chain.Written written =
-                            chain.write(heading.ref(), slots, export, 0, ClearMarks.NONE, earlier, FREELY);
+                            chain.write(heading.ref(), slots, export, new CutResult.Taken(CutOrder.Extent.WHOLE, 0, ClearMarks.NONE), earlier, FREELY);
                     attempts.put(slots, written.range().attempt());
                 }
             }

@@ -223,7 +223,9 @@ class SeedsSimTest {
     @Tag("slow")
     void theDefaultSwarmRestoresPoints() {
         assertThat(LongStream.rangeClosed(1, FIXED_SEEDS)
-                .anyMatch(seed -> requireSound(seed, Scenario.SWARM).points().restored() > 0)).isTrue();
+                        .anyMatch(seed ->
+                                requireSound(seed, Scenario.SWARM).points().restored() > 0))
+                .isTrue();
     }
 
     @Test

@@ -1,11 +1,13 @@
 package dev.kvorum.server.backup;
 
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Lineage;
 import dev.kvorum.core.backup.catalogue.Survey;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.Jobs;
+import dev.kvorum.core.backup.log.Overview;
 import dev.kvorum.core.consensus.Role;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.backup.JobConfig;
@@ -47,6 +49,7 @@ public final class JobShell implements BackupView {
     private final Surveys surveys;
     private final HeldCuts held;
     private final Lineage.Scope scope;
+    private final SharedCall<Overview> points = new SharedCall<>(this::readPoints);
     private @Nullable JobRunner machine;
     private Jobs seen = Jobs.NONE;
     private boolean isPolling;
@@ -76,6 +79,18 @@ public final class JobShell implements BackupView {
     }
 
     @Override
+    public Future<Overview> points() {
+        return points.ask();
+    }
+
+    private Future<Overview> readPoints() {
+        AuthorityState state = cluster.authority().state();
+        Lineage lineage = lineage(state.charter().clusterId());
+        long keptSinceMs = node.clusterMs() - threads.logKeepMs();
+        return threads.look(archive -> Overviews.read(archive, state, lineage, keptSinceMs));
+    }
+
+    @Override
     public Lineage lineage(String clusterId) {
         return new Lineage(clusterId, cluster.origin(), scope);
     }
@@ -100,7 +115,7 @@ public final class JobShell implements BackupView {
         threads.follow(seen.current().map(Job::id).orElse(""));
         JobInput.Policy policy = threads.policy(cluster.origin(), scope);
         step(new JobInput.Observed(
-                view.state(), view.role() == Role.LEADER, alive(), node::home, node.clusterMs(), policy));
+                view.state(), view.role() == Role.LEADER, alive(node), node::home, node.clusterMs(), policy));
         if (seen.cut().number() > Math.max(1, before.cut().number())) {
             seen.current().filter(job -> !job.setback().isNone()).ifPresent(JobShell::logRetake);
         }
@@ -135,7 +150,7 @@ public final class JobShell implements BackupView {
                 why);
     }
 
-    private SortedSet<NodeId> alive() {
+    static SortedSet<NodeId> alive(NodeView node) {
         SortedSet<NodeId> alive = new TreeSet<>();
         node.members().stream().filter(row -> row.state().equals("alive")).forEach(row -> alive.add(row.id()));
         if (node.standing().state() != NodeStanding.State.READY) {

@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,9 +53,9 @@ final class StoreThreads {
     private volatile Optional<BackupSettings> settings = Optional.empty();
     private String job = "";
     private String keyId = "";
+    private long logKeepMs = BackupSettings.FOR_EVER_MS;
     private @Nullable SharedArchive store;
-    private Future<Catalogue> listing = Future.succeededFuture();
-    private @Nullable Future<Catalogue> nextListing;
+    private final SharedCall<Catalogue> listing = new SharedCall<>(() -> look(Archive::catalogue));
 
     StoreThreads(Context context, Keyring keyring, StoreWork work) {
         this.context = context;
@@ -68,6 +69,7 @@ final class StoreThreads {
         if (!presentJob.equals(job) || !present.equals(files)) {
             job = presentJob;
             files = present;
+            logKeepMs = logKeepMs();
             releaseStore();
             try {
                 settings = present.backup();
@@ -86,7 +88,7 @@ final class StoreThreads {
     }
 
     JobInput.Policy policy(Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {
-        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope))
+        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope, logKeepMs))
                 .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", origin, scope));
     }
 
@@ -124,23 +126,21 @@ final class StoreThreads {
 
     /** A listing that begins after this call. All who ask during one listing share the next. */
     Future<Catalogue> list() {
-        if (listing.isComplete()) {
-            return beginListing();
-        }
-        if (nextListing == null) {
-            nextListing = listing.transform(ended -> beginListing());
-        }
-        return nextListing;
+        return listing.ask();
     }
 
-    private Future<Catalogue> beginListing() {
-        nextListing = null;
-        listing = call(() -> {
+    /** Reads from the store that the keys directory names now. */
+    <T> Future<T> look(Function<Archive, T> blocking) {
+        return call(() -> {
             try (Archive archive = work.open(keyring.backupFiles())) {
-                return archive.catalogue();
+                return blocking.apply(archive);
             }
         });
-        return listing;
+    }
+
+    /** For how long points are kept, by the keys directory as it is now. */
+    long logKeepMs() {
+        return LogPolicy.of(keyring.backupFiles()).keepMs();
     }
 
     <T> Future<T> call(Supplier<T> blocking) {

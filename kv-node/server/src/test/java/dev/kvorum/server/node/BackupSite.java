@@ -28,7 +28,7 @@ final class BackupSite implements AutoCloseable {
         WRONG_KEY
     }
 
-    private static final String KEY = "7".repeat(64);
+    static final String KEY = "7".repeat(64);
 
     final Path store;
     final LoopbackNodes nodes;
@@ -38,11 +38,17 @@ final class BackupSite implements AutoCloseable {
     private final int count;
 
     BackupSite(Path directory, int count) throws Exception {
+        this(directory, count, Map.of());
+    }
+
+    BackupSite(Path directory, int count, Map<String, String> variables) throws Exception {
         this.count = count;
         store = Files.createDirectories(directory.resolve("backups"));
         keys = directory.resolve("keys");
-        writeKeys("directory: " + store, KEY);
-        nodes = new LoopbackNodes(directory, Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_LOOPS", "1"), count);
+        writeKeys(keys, "directory: " + store, KEY);
+        var environment = new TreeMap<>(Map.of("KV_NODE_KEYS", keys.toString(), "KVORUM_LOOPS", "1"));
+        environment.putAll(variables);
+        nodes = new LoopbackNodes(directory, environment, count);
         nodes.buckets.add(BucketSettings.led("led").withDatabase(1));
         admin = new Administrator(nodes);
     }
@@ -61,13 +67,18 @@ final class BackupSite implements AutoCloseable {
         use(settings, KEY);
     }
 
+    void useUnencrypted(String settings) throws IOException {
+        Files.delete(keys.resolve("backup-key-current"));
+        use(settings, "");
+    }
+
     private void use(String settings, String key) {
-        writeKeys(settings, key);
+        writeKeys(keys, settings, key);
         IntStream.range(0, count)
                 .forEach(node -> nodes.server(node).config().doors().keyring().reread());
     }
 
-    private void writeKeys(String settings, String key) {
+    static void writeKeys(Path keys, String settings, String key) {
         var files = new TreeMap<String, byte[]>();
         Map.of(
                         "policy.yaml",
@@ -81,6 +92,7 @@ final class BackupSite implements AutoCloseable {
                         "backup-secret-access-key",
                         "made-up")
                 .forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
+        files.values().removeIf(content -> content.length == 0);
         KeyFiles.write(keys, files);
     }
 

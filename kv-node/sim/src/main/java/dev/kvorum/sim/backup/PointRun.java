@@ -94,6 +94,7 @@ public final class PointRun {
         };
         longestTickUs = aim == Aim.BESIDE ? dice.of(40_000, 100_000) : dice.of(20_000, 20_000, 60_000);
         keepMs = dice.chance(500) ? Long.MAX_VALUE : dice.of(500, 3_000);
+        backups.readFrom(store, keepMs);
         bufferBytes = dice.of(1, 500, 20_000, NO_LIMIT);
         boolean isRough = aim == Aim.BESIDE || aim == Aim.AT_CLOSINGS;
         boolean mayDrop = isRough && dice.chance(400);
@@ -226,7 +227,9 @@ public final class PointRun {
     }
 
     long tickUs(Node node) {
-        return !hasFaults ? dice.between(20_000L, isResting ? 400_000 : 100_000) : dice.between(2_000L, longestTickUs) + ambushes.lagUs(node);
+        return !hasFaults
+                ? dice.between(20_000L, isResting ? 400_000 : 100_000)
+                : dice.between(2_000L, longestTickUs) + ambushes.lagUs(node);
     }
 
     LogInput.Policy policy() {
