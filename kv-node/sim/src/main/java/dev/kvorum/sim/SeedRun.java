@@ -543,6 +543,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         copies.onSent(node, to, message);
         upkeep.onSent(node, to, message);
         led.onSent(node, to, message);
+        if (points != null) {
+            points.onSent(node, message);
+        }
     }
 
     @Override

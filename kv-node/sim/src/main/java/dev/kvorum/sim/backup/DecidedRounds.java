@@ -55,6 +55,9 @@ final class DecidedRounds {
         /** When the first round with each time was decided. */
         final TreeMap<Long, Long> decidedUs = new TreeMap<>();
 
+        /** An empty round may have the time of the one before. */
+        final TreeSet<Long> everyDecisionUs = new TreeSet<>();
+
         final TreeMap<Long, Integer> markedBuckets = new TreeMap<>();
     }
 
@@ -83,6 +86,7 @@ final class DecidedRounds {
     }
 
     private void onRound(SlotRange slots, long time) {
+        shard(slots).everyDecisionUs.add(world.schedule().nowUs());
         shard(slots).decidedUs.putIfAbsent(time, world.schedule().nowUs());
     }
 
@@ -165,6 +169,12 @@ final class DecidedRounds {
         times.headSet(owed).clear();
         times.add(owed);
         return times;
+    }
+
+    boolean hasDecidedBetween(SlotRange slots, long fromUs, long toUs) {
+        return covering(slots)
+                .anyMatch(shard ->
+                        !shard.everyDecisionUs.subSet(fromUs, true, toUs, true).isEmpty());
     }
 
     long latestTime(SlotRange slots) {

@@ -88,10 +88,24 @@ final class LogStore {
         files.values().removeIf(file -> file.sequence < sequence);
     }
 
-    /** Throws {@link BackupFailure} if a file is missing. */
-    Restored restore(Timeline.Plan plan, long wallMs) {
+    /** The contents of the files that were uploaded for the manifests between these two. */
+    List<Map<Key, KvObject>> filesBetween(long after, long before) {
+        return files.values().stream()
+                .filter(file -> file.sequence > after && file.sequence < before)
+                .map(File::objects)
+                .toList();
+    }
+
+    /**
+     * Throws {@link BackupFailure} if a file is missing.
+     *
+     * @param late older records, which are replayed as if a node had uploaded them after the base
+     */
+    Restored restore(Timeline.Plan plan, Map<Key, KvObject> late, long wallMs) {
         var replay = new LogReplay(wallMs);
         Map<Key, KvObject> logged = new TreeMap<>(Key.STORE_ORDER);
+        logged.putAll(late);
+        logged.keySet().removeIf(LoggedMark::isMark);
         List<BucketSettings> buckets = List.of();
         for (PointName name : plan.manifests()) {
             Point point = Objects.requireNonNull(manifests.get(name.toString()));

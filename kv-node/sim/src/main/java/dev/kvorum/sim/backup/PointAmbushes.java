@@ -37,6 +37,12 @@ final class PointAmbushes {
     /** The share of strikes that do not wait for a point since the last. They mostly leave a gap, and nothing to check. */
     private final int recklessPerMille;
 
+    private Action moveHome = () -> {};
+    private int movesPerMille;
+
+    /** A node that has written during the present attempt, and so perhaps in the next interval. */
+    private @Nullable Node ahead;
+
     private boolean isOn;
     private boolean hasSeenPoint;
 
@@ -63,18 +69,20 @@ final class PointAmbushes {
         this.delaysPerMille = dice.of(0, 50, 300);
     }
 
-    void begin(Action moveHome) {
+    void begin(Action mover) {
+        moveHome = mover;
         isOn = aim != PointRun.Aim.BESIDE;
         // An election after a crash costs the point anyway (rule P7), so most rules matter only in the others.
         if (aim.strikesClosings() && world.leaderBucket() >= 0 && dice.chance(600)) {
-            blows.repeat(dice.of(400, 1_500), moveHome);
+            blows.repeat(dice.of(1_000, 3_000), moveHome);
+            movesPerMille = dice.of(100, 500);
         }
     }
 
     /** A last crash comes as the load ends, so that no later change of a key hides that an earlier one is missing. */
     void end() {
         if (isOn && aim.strikesClosings() && hasSeenPoint && dice.chance(700)) {
-            dice.pick(world.nodes()).kill();
+            anyHome().kill();
         }
         isOn = false;
         blows.end();
@@ -94,6 +102,17 @@ final class PointAmbushes {
         }
         hasSeenPoint |= change instanceof LogChange.Written
                 && agreed.after().changeLog().state() == ChangeLog.State.ARCHIVING;
+        if (change instanceof LogChange.Written && ahead != null) {
+            Node victim = ahead;
+            ahead = null;
+            if (hasSeenPoint && world.leaderBucket() < 0 && dice.chance(10 * strikesPerMille)) {
+                hasSeenPoint = false;
+                blows.after(0, () -> restart(victim));
+            }
+        }
+        if (change instanceof LogChange.Begin && dice.chance(movesPerMille)) {
+            blows.after(dice.between(0, 30), moveHome);
+        }
         if (change instanceof LogChange.Begin && transactions.isBusy()) {
             blows.after(dice.between(0, 100), transactions::provoke);
         }
@@ -101,8 +120,14 @@ final class PointAmbushes {
             hasSeenPoint = false;
             Node victim = change instanceof LogChange.Closed closed && dice.chance(500)
                     ? world.nodes().get(world.indexOf(closed.node()))
-                    : dice.pick(world.nodes());
+                    : anyHome();
             blows.after(dice.between(0, dice.of(0, 10, 150)), () -> strike(victim));
+        }
+    }
+
+    void onSent(Node node, ReplicationMessage message) {
+        if (isOn && message instanceof ReplicationMessage.WriteReplica) {
+            ahead = world.authority().latest().changeLog().closing() == null ? ahead : node;
         }
     }
 
@@ -124,14 +149,21 @@ final class PointAmbushes {
         }
     }
 
+    /** The home of a random shard, as a random node sees it. */
+    private Node anyHome() {
+        Node node = dice.pick(world.nodes());
+        NodeId home = node.isServing() ? node.home(dice.below(node.ring().shards())) : null;
+        return home == null ? node : world.nodes().get(world.indexOf(home));
+    }
+
     private void strike(Node victim) {
         world.tellClient(() -> "---- ambush at a point on " + victim);
         switch (dice.below(9)) {
             case 0, 1, 2 -> restart(victim);
-            case 3 -> cuts.isolate(victim.index());
-            case 4 -> {
+            case 3, 4 -> {
                 cuts.isolate(victim.index());
-                world.nodes().forEach(other -> other.breakLinks(victim.index()));
+                // Intact links would deliver what the node has missed, and what it has proposed meanwhile.
+                blows.after(dice.between(0, 400), () -> sever(victim));
             }
             case 5, 6 -> refusing = victim;
             case 7 -> hanging = victim;
@@ -140,6 +172,13 @@ final class PointAmbushes {
                 blows.after(dice.between(0, 2_500), victim::resume);
             }
         }
+    }
+
+    private void sever(Node victim) {
+        world.nodes().forEach(other -> {
+            other.breakLinks(victim.index());
+            victim.breakLinks(other.index());
+        });
     }
 
     private void restart(Node victim) {

@@ -35,6 +35,7 @@ import dev.kvorum.sim.world.WallClock;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -362,7 +363,7 @@ final class PointChecker {
         world.tellClient(() -> "restores " + plan.point() + " on " + plan.base() + ": " + attempt);
         long wallMs = WallClock.trueMs(world.schedule().nowMs());
         long deadMs = Math.max(wallMs, truth.latestClockMs().getAsLong());
-        LogStore.Restored result = store.restore(plan, wallMs);
+        LogStore.Restored result = store.restore(plan, lateRecords(plan.base()), wallMs);
         Violation.unless(
                 result.buckets().equals(attempt.buckets), "R6: %s has the buckets %s", plan.point(), result.buckets());
 
@@ -390,8 +391,29 @@ final class PointChecker {
         // Most such points have all writes by luck, because the last replica has had them too.
         Violation.unless(
                 attempt.lostSets.isEmpty(), "R10: a point follows the failure of most of %s", attempt.lostSets);
+        Violation.unless(
+                attempt.buckets.stream().noneMatch(BucketSettings::isLed)
+                        || promisedShards().stream()
+                                .allMatch(slots -> rounds.hasDecidedBetween(slots, attempt.beganUs, attempt.timedUs)),
+                "R1: %s relies on a leader that has decided no round since the attempt began",
+                plan.point());
         restored++;
         amidFaults += attempt.isAmidFaults ? 1 : 0;
+    }
+
+    /**
+     * A node that was away uploads its old records when it returns. They seldom meet a key that is still deleted, so
+     * half of the restores also get an earlier file of the same log.
+     */
+    private Map<Key, KvObject> lateRecords(Base base) {
+        long first = committed.headMap(base.from(), true).values().stream()
+                .map(Point::name)
+                .filter(name -> name.link() == PointName.Link.BEGINS)
+                .mapToLong(PointName::sequence)
+                .max()
+                .orElse(base.from());
+        List<Map<Key, KvObject>> files = store.filesBetween(first, base.from());
+        return files.isEmpty() || dice.chance(500) ? Collections.emptyMap() : dice.pick(files);
     }
 
     /** An accepted loss ends the history of its shard. */

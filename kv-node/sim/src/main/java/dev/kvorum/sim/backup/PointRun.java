@@ -216,6 +216,10 @@ public final class PointRun {
         checker.rounds.onDecided(slots, journal);
     }
 
+    public void onSent(Node node, ReplicationMessage message) {
+        ambushes.onSent(node, message);
+    }
+
     public long delayUs(ReplicationMessage message) {
         return ambushes.delayUs(message);
     }
