@@ -87,9 +87,10 @@ public final class ChangeLogDraft {
                 closingOf(interval)
                         .filter(attempt -> !attempt.isUploading() && coverage.has(node, session))
                         .ifPresent(attempt -> closing = attempt.closedBy(node, complete));
-            case LogChange.Proceed(long interval, long atMs) ->
+            case LogChange.Proceed(long interval, long atMs, int closed) ->
                 closingOf(interval)
-                        .filter(attempt -> !attempt.isUploading())
+                        .filter(attempt ->
+                                !attempt.isUploading() && attempt.closed().size() == closed)
                         .ifPresent(attempt -> proceed(attempt, atMs, cluster));
             case LogChange.Uploaded(long interval, var node, var uploads) ->
                 closingOf(interval)

@@ -26,8 +26,12 @@ public sealed interface LogChange {
         }
     }
 
-    /** Waits for no further node. The uploads begin if those that have closed are enough. */
-    record Proceed(long interval, long atMs) implements LogChange {}
+    /**
+     * Waits for no further node. The uploads begin if those that have closed are enough.
+     *
+     * @param closed how many nodes had closed at that time. One that overtakes the command may have later changes
+     */
+    record Proceed(long interval, long atMs, int closed) implements LogChange {}
 
     record Uploaded(long interval, NodeId node, Uploads uploads) implements LogChange {}
 
@@ -49,8 +53,8 @@ public sealed interface LogChange {
                 node.write(out.putByte(3).putVar(interval));
                 out.putLong(session).putList(complete, slots -> slots.write(out));
             }
-            case Proceed(long interval, long atMs) ->
-                out.putByte(4).putVar(interval).putVar(atMs);
+            case Proceed(long interval, long atMs, int closed) ->
+                out.putByte(4).putVar(interval).putVar(atMs).putInt(closed);
             case Uploaded(long interval, var node, var uploads) -> {
                 node.write(out.putByte(5).putVar(interval));
                 uploads.write(out);
@@ -71,7 +75,7 @@ public sealed interface LogChange {
             }
             case 2 -> new Begin(in.getVar());
             case 3 -> new Closed(in.getVar(), NodeId.read(in), in.getLong(), in.getList(4, SlotRange::read));
-            case 4 -> new Proceed(in.getVar(), in.getVar());
+            case 4 -> new Proceed(in.getVar(), in.getVar(), in.getInt());
             case 5 -> new Uploaded(in.getVar(), NodeId.read(in), Uploads.read(in));
             case 6 -> new Abandon(in.getVar(), Setback.read(in));
             case 7 -> new Complain(in.getVar(), Setback.read(in));

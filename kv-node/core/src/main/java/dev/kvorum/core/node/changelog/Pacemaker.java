@@ -52,8 +52,10 @@ final class Pacemaker {
         } else if (closing != null && closing.isUploading()) {
             watchUploads(closing);
         } else if (closing != null && mayProceed(closing)) {
-            commands.submit(
-                    new LogChange.Proceed(closing.interval(), desk.seen().clusterMs()));
+            commands.submit(new LogChange.Proceed(
+                    closing.interval(),
+                    desk.seen().clusterMs(),
+                    closing.closed().size()));
         } else if (closing == null && log.settings().isOn() && isDue(log)) {
             commands.submit(new LogChange.Begin(log.open()));
         }
