@@ -152,7 +152,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             PointRun.Aim aim = dice.chance(250) ? PointRun.Aim.AT_CLOSINGS : PointRun.Aim.ONLY_AT_CLOSINGS;
             return beneath == Scenario.CALM ? PointRun.Aim.AT_RESTARTS : aim;
         }
-        return flaws.equals(WorldSettings.Flaws.NONE) && dice.chance(300) ? PointRun.Aim.BESIDE : null;
+        return flaws.equals(WorldSettings.Flaws.NONE) && dice.chance(260) ? PointRun.Aim.BESIDE : null;
     }
 
     private static Healing withFeaturesOfSeed(Healing drawn, long seed, Scenario scenario, WorldSettings.Flaws flaws) {

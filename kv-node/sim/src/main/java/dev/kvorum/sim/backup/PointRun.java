@@ -88,7 +88,7 @@ public final class PointRun {
                 dice.of(100_000, NO_LIMIT, NO_LIMIT),
                 dice.of(8, 4_096, 4_096));
         intervalMs = switch (aim) {
-            case BESIDE -> dice.of(100, 300, 300, 1_000, 1_000, 5_000);
+            case BESIDE -> dice.of(100, 300, 1_000, 1_000, 1_000, 2_000, 5_000);
             case AT_CLOSINGS, AT_RESTARTS -> dice.of(100, 100, 300, 1_000);
             case ONLY_AT_CLOSINGS -> dice.of(100, 100, 300);
         };
@@ -171,7 +171,8 @@ public final class PointRun {
 
     /** Called at the end of the run, which may have recovered the authority by force, or left nodes dead. */
     public void finish() {
-        if (world.nodes().stream().allMatch(Node::answers)) {
+        boolean isRecovered = world.authority().latest().charter().generation() > 1;
+        if (world.nodes().stream().allMatch(Node::answers) && (isRecovered || aim != Aim.BESIDE || dice.chance(250))) {
             isResting = false;
             settings = new LogSettings(Math.min(intervalMs, 300), settings.store());
             awaitPoint("a last point has all writes (R8)");

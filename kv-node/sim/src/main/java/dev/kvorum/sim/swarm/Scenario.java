@@ -53,8 +53,8 @@ import java.util.Locale;
  * <p>{@link #COUNTS} has the faults of {@link #CACHE}, and clients that count and list the keys of Redis buckets.
  * In {@link #CLEARS} they also clear its databases, and half of the seeds take backups.
  *
- * <p>{@link #POINTS} runs other scenarios in turn, each with a change log, and aims further faults at its points. Three
- * tenths of the seeds of all other scenarios with data have a log too, unless a bug is planted.
+ * <p>{@link #POINTS} runs other scenarios in turn, each with a change log, and aims further faults at its points. A
+ * quarter of the seeds of all other scenarios with data have a log too, unless a bug is planted.
  *
  * <p>The last three have faults of their own and no client data. {@link #CONSENSUS} and {@link #ADVERSARY} simulate a
  * bare Raft group, and {@link #AUTHORITY} the authority.
