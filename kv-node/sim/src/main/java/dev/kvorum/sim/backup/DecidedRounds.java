@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -153,7 +154,7 @@ final class DecidedRounds {
     }
 
     /** The times of the last round that was decided before the first virtual time, and of those up to the second. */
-    TreeSet<Long> timesBetween(SlotRange slots, long fromUs, long toUs) {
+    SortedSet<Long> timesBetween(SlotRange slots, long fromUs, long toUs) {
         long owed = 0;
         TreeSet<Long> times = new TreeSet<>();
         for (Shard shard : covering(slots).toList()) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -120,7 +121,7 @@ final class JobShell implements Leading.Listener {
                 backups.policy);
     }
 
-    static TreeSet<NodeId> aliveFor(Node node, AuthorityState state) {
+    static SortedSet<NodeId> aliveFor(Node node, AuthorityState state) {
         var members = Objects.requireNonNull(node.membership()).view();
         TreeSet<NodeId> alive = new TreeSet<>(state.nodes().keySet());
         alive.removeIf(id -> id.equals(node.id()) ? !node.answers() : !members.isAlive(id));

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.SortedSet;
 
 /**
  * Compares the leader buckets of one restored point with their history. Each shard must be exactly as it was after one
@@ -70,7 +70,7 @@ final class LeaderPoint {
     private final class Shard {
         private final SlotRange slots;
         private final long deadMs;
-        private final TreeSet<Long> times;
+        private final SortedSet<Long> times;
         private final Set<Key> keys = new LinkedHashSet<>();
         private final List<Commit> commits = new ArrayList<>();
 

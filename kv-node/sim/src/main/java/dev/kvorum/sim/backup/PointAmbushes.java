@@ -34,7 +34,7 @@ final class PointAmbushes {
     private final int lagsPerMille;
     private final int delaysPerMille;
 
-    /** The share of strikes that do not wait for a point since the last. They mostly leave a gap, and nothing to check. */
+    /** The share of strikes that wait for no point since the last. They mostly leave a gap, and nothing to check. */
     private final int recklessPerMille;
 
     private Action moveHome = () -> {};

@@ -75,12 +75,12 @@ final class PointChecker {
     private static final int PATIENT_FAILURES = 7;
 
     final DecidedRounds rounds;
+    int restoresPerMille;
 
     private final World world;
     private final LogStore store;
     private final BackupChecker backups;
     private final Truth truth;
-    private final int restoresPerMille;
     private final Dice dice;
 
     private final Map<LogChange.Proceed, Long> timesReadUs = new HashMap<>();
@@ -115,12 +115,11 @@ final class PointChecker {
     private long unchecked;
     private long skipped;
 
-    PointChecker(World world, LogStore store, BackupChecker backups, Truth truth, int restoresPerMille, Dice dice) {
+    PointChecker(World world, LogStore store, BackupChecker backups, Truth truth, Dice dice) {
         this.world = world;
         this.store = store;
         this.backups = backups;
         this.truth = truth;
-        this.restoresPerMille = restoresPerMille;
         this.dice = dice;
         this.rounds = new DecidedRounds(world);
     }
@@ -229,7 +228,7 @@ final class PointChecker {
 
     private void onCompleted(Closing closing, ChangeLog before, AuthorityState state) {
         closing.closed().forEach(node -> savedUs.put(node, beganUs));
-        if (!world.nodes().stream().map(Node::id).allMatch(closing.closed()::contains)) {
+        if (!world.nodes().stream().allMatch(node -> closing.closed().contains(node.id()))) {
             failedUs = nowUs();
         }
         var attempt = new Attempt(beganUs, timedUs, state.buckets(), hasFaults, lostSets());

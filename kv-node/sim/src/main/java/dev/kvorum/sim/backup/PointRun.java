@@ -78,7 +78,8 @@ public final class PointRun {
         this.dice = dice;
         blows = new Blows(world.schedule(), dice);
         store = new LogStore(backups.archive, world.document().clusterId());
-        checker = new PointChecker(world, store, backups.checker, truth, aim == Aim.BESIDE ? 250 : 800, dice.split());
+        checker = new PointChecker(world, store, backups.checker, truth, dice.split());
+        checker.restoresPerMille = aim == Aim.BESIDE ? 250 : 800;
         ambushes = new PointAmbushes(world, truth.transactions(), aim, dice.split());
         config = new LogConfig(
                 dice.of(50, 200),
@@ -128,7 +129,7 @@ public final class PointRun {
         }
     }
 
-    /** @param moveHome gives some shard another leader */
+    /** Begins the faults. The action gives some shard another leader. */
     public void begin(Action moveHome) {
         hasFaults = true;
         checker.onFaultsBegun();

@@ -1,4 +1,4 @@
-/** Backups and the change log in a simulated cluster: the runners, a store that fails, and the checks of what it holds. */
+/** Backups and the change log in a simulated cluster: the runners, a store that fails, and the checks of it. */
 @NullMarked
 package dev.kvorum.sim.backup;
 

@@ -33,7 +33,7 @@ public final class QuorumPointChecker {
         this.factor = factor;
     }
 
-    /** @param merged all that the base and the log have of each key, so that a missed deletion shows too */
+    /** Checks one point. The second map has all that base and log hold of each key, so a missed deletion shows. */
     public void check(Bounds bounds, Map<Key, KvObject> restored, Map<Key, KvObject> merged) {
         for (Key key : keys) {
             KeyLedger ledger = dots.ledger(key);
