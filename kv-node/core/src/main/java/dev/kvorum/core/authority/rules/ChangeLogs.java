@@ -13,6 +13,7 @@ import dev.kvorum.core.backup.log.LogChange;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
 import java.util.List;
 import java.util.Objects;
@@ -48,7 +49,8 @@ final class ChangeLogs {
         var log = new ChangeLogDraft(draft.changeLog);
         if (isRecovery) {
             log.onRecovery(Rules::block);
-        } else if (command instanceof Command.AcceptLoss(int shard, long _) && draft.epoch != before.epoch()) {
+        } else if (command instanceof Command.AcceptLoss(int shard, long _)
+                && before.shards().get(shard).loss() == Loss.POSSIBLE) {
             log.breakOff("a possible loss in shard " + shard + " was accepted");
         }
         if (!draft.buckets.equals(before.buckets())) {
