@@ -96,13 +96,14 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         this(seed, scenario, flaws, trail, UnaryOperator.identity());
     }
 
-    /** A run whose drawn settings a test adjusts. */
+    /** A run whose drawn settings a test adjusts. It then has no change log. */
     SeedRun(long seed, Scenario asked, WorldSettings.Flaws flaws, Trail trail, UnaryOperator<RunSettings> adjust) {
         Luck luck = Luck.of(seed);
         Scenario scenario = asked.beneathPoints(seed);
-        PointRun.Aim aim = aimAtPoints(asked, scenario, flaws, luck.log());
         Scenario drawn = scenario.ofSeed(seed, flaws);
-        RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
+        RunSettings ofSeed = Draw.of(drawn, flaws, luck.settings());
+        RunSettings usual = adjust.apply(ofSeed);
+        PointRun.Aim aim = usual.equals(ofSeed) ? aimAtPoints(asked, scenario, flaws, luck.log()) : null;
         usual = aim == PointRun.Aim.ONLY_AT_CLOSINGS ? usual.withFewerFaults() : usual;
         hasOutage = scenario.hasOutage(seed, usual.world());
         settings = hasOutage ? usual.withRetries() : usual;
