@@ -31,18 +31,22 @@ public final class Backlog implements AutoCloseable {
     /** A larger array would be a humongous object in a small heap. */
     private static final int MAX_MEMORY_RUN_BYTES = 256 << 10;
 
+    /** What a batch takes on the heap, here and in the log's machine. */
+    private static final int BATCH_BYTES = 256;
+
     private static final int LOOK_MS = 100;
 
     /**
      * @param queueBytes a batch is refused while so much waits for the writer
      * @param memoryBytes how much stays in memory once it is encoded
      * @param marginBytes the files leave so much free beside the disk's reserve
+     * @param batches a batch is also refused while so many are kept, because each takes heap even in a file
      */
-    public record Limits(long queueBytes, long memoryBytes, long marginBytes) {
+    public record Limits(long queueBytes, long memoryBytes, long marginBytes, long batches) {
 
         /** The margin has room for an upload's pieces, and for what clients write until the files are deleted. */
         public static Limits ofHeap(long heapBytes) {
-            return new Limits(heapBytes / 6, Math.min(heapBytes / 32, 16 << 20), 128 << 20);
+            return new Limits(heapBytes / 6, Math.min(heapBytes / 32, 16 << 20), 128 << 20, heapBytes / 8 / BATCH_BYTES);
         }
     }
 
@@ -87,6 +91,8 @@ public final class Backlog implements AutoCloseable {
     public synchronized void keep(long batch, Map<Key, KvObject> objects, long bytes) {
         if (queuedBytes >= limits.queueBytes) {
             listener.onLost(batch, "they come faster than the disk takes them");
+        } else if (runs.size() + queue.size() >= limits.batches) {
+            listener.onLost(batch, "they are in more than the " + limits.batches + " batches that the heap allows");
         } else {
             queue.put(batch, new Waiting(batch, objects, bytes));
             queuedBytes += bytes;

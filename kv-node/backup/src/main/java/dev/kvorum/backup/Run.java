@@ -26,7 +26,7 @@ sealed interface Run {
     /** The bucket, and the lengths of key and object. */
     int HEAD_BYTES = 3 * Integer.BYTES;
 
-    int READ_BYTES = 8 << 10;
+    int READ_BYTES = 4 << 10;
 
     long sizeBytes();
 

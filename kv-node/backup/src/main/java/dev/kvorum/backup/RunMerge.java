@@ -7,7 +7,6 @@ import dev.kvorum.storage.transfer.PieceWriter;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
@@ -31,7 +30,7 @@ final class RunMerge implements AutoCloseable {
 
     private record Head(Key key, Run.Cursor cursor) {}
 
-    private final PriorityQueue<Head> heads = new PriorityQueue<>(Comparator.comparing(Head::key, Key.STORE_ORDER));
+    private final PriorityQueue<Head> heads = new PriorityQueue<>((one, other) -> Key.STORE_ORDER.compare(one.key, other.key));
     private final Map<Path, FileChannel> files = new HashMap<>();
 
     /** Takes runs until it is full, and leaves the others in the iterator. */

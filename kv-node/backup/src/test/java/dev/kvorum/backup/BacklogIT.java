@@ -36,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The batches of the change log on a real volume. The writer runs only when a test lets it. */
 class BacklogIT {
 
-    private static final Backlog.Limits LIMITS = new Backlog.Limits(8 << 20, 64 << 10, 0);
+    private static final Backlog.Limits LIMITS = new Backlog.Limits(8 << 20, 64 << 10, 0, 5_000);
 
     private final Path directory;
     private final Replica replica;
@@ -77,11 +77,13 @@ class BacklogIT {
         List<LogFile> files = uploadAll();
         assertThat(files).hasSize(1);
         assertThat(contents(files)).isEqualTo(expected);
+        keep(IntStream.of(0), 20);
+        assertThat(lost).containsOnlyKeys(5_001L);
     }
 
     @Test
     void moreBatchesThanOneMergeTakesAndLargeObjectsAreAllUploaded() throws IOException {
-        for (int batch = 0; batch < 700; batch++) {
+        for (int batch = 0; batch < 1_100; batch++) {
             keep(random.ints(10, 0, 5_000), 1_000);
             write();
         }
@@ -129,7 +131,7 @@ class BacklogIT {
     @Test
     void theFilesNeverTakeTheDisksReserve() throws IOException {
         long spareBytes = replica.storage.transfers().scratch().spareBytes();
-        var limits = new Backlog.Limits(LIMITS.queueBytes(), LIMITS.memoryBytes(), 2 * spareBytes);
+        var limits = new Backlog.Limits(LIMITS.queueBytes(), LIMITS.memoryBytes(), 2 * spareBytes, LIMITS.batches());
         backlog = new Backlog(replica.storage.transfers(), limits, writer::add, lost::put);
 
         keep(IntStream.range(0, 10), 100);

@@ -18,9 +18,15 @@ public final class Key implements Comparable<Key> {
     public static final int MAX_BYTES = 8_192;
 
     /** The order of keys in the store, and so in the pages of a scan. */
-    public static final Comparator<Key> STORE_ORDER = Comparator.comparingInt(Key::slot)
-            .thenComparingInt(Key::bucket)
-            .thenComparing(Key::bytes, Arrays::compareUnsigned);
+    public static final Comparator<Key> STORE_ORDER = (one, other) -> {
+        // Chained comparators share their call sites with all others, so the compiler cannot inline them.
+        if (one.slot != other.slot) {
+            return Integer.compare(one.slot, other.slot);
+        }
+        return one.bucket != other.bucket
+                ? Integer.compare(one.bucket, other.bucket)
+                : Arrays.compareUnsigned(one.bytes, other.bytes);
+    };
 
     /** In a bucket number: bits 16 to 29 hold the slot, which then does not depend on the key's bytes. */
     private static final int HAS_SLOT = 1 << 30;

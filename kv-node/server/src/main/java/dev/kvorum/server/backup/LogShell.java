@@ -127,7 +127,8 @@ public final class LogShell {
                     new Backlog(transfers, Backlog.Limits.ofHeap(HEAP_BYTES), threads, lost));
         }
         limitBytes = fixedLimitBytes > 0 ? fixedLimitBytes : Math.max(256 << 20, transfers.volumeBytes() / 20);
-        int bufferBytes = (int) Math.min(HEAP_BYTES / 32 / lanes, 2 << 20);
+        // Each young collection copies what the lanes hold. Smaller buffers would make too many batches.
+        int bufferBytes = (int) Math.min(HEAP_BYTES / 64 / lanes, 1 << 20);
         LogPolicy own = currentPolicy();
         step(new LogInput.Observed(
                 view.state(),

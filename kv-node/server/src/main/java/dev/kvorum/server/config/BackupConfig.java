@@ -10,8 +10,8 @@ import dev.kvorum.core.backup.catalogue.Lineage;
  *     the newest under the store's prefix counts, even if another cluster took it. If clusters that do not descend from
  *     one another have backups there, {@code prefix} acts like {@code cluster}. Give all nodes the same value.
  * @param changeLogBacklogBytes how many bytes of changes may wait for the store, with continuous backup. Beyond that,
- *     the node drops them, which can leave a gap in the log. 0 means 5 % of the volume, but at least 256 MiB. They never
- *     take the disk's reserve.
+ *     the node drops them, which can leave a gap in the log. 0 means 5 % of the volume, but at least 256 MiB. It also
+ *     drops them when less than 128 MiB are free beside the disk's reserve, and in a very long outage on a small heap.
  */
 public record BackupConfig(
         @Setting(byDefault = "cluster") String backupScope,

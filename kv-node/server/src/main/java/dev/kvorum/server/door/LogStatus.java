@@ -49,7 +49,7 @@ public record LogStatus(
         if (isAwaited() && !oldNodes().isEmpty()) {
             return new Setback(
                     "nodes_too_old",
-                    "the change log needs feature level " + Feature.CHANGE_LOG.level() + "; upgrade the nodes "
+                    "the change log needs feature level " + Feature.CHANGE_LOG.level() + "; upgrade or start "
                             + String.join(", ", oldNodes().stream().limit(5).toList()));
         }
         Setback own = log().problem();
