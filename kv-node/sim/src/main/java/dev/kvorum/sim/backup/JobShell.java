@@ -4,6 +4,7 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.Subject;
+import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
@@ -20,6 +21,7 @@ import dev.kvorum.sim.engine.Action;
 import dev.kvorum.sim.engine.Dice;
 import dev.kvorum.sim.world.Node;
 import dev.kvorum.sim.world.Pins;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -109,12 +111,24 @@ final class JobShell implements Leading.Listener {
     }
 
     private JobInput.Observed observed(AuthorityState state) {
+        return new JobInput.Observed(
+                state,
+                node.authority().leads(),
+                aliveFor(node, state),
+                shard -> home(state, shard),
+                clusterMsOf(node),
+                backups.policy);
+    }
+
+    static TreeSet<NodeId> aliveFor(Node node, AuthorityState state) {
         var members = Objects.requireNonNull(node.membership()).view();
         TreeSet<NodeId> alive = new TreeSet<>(state.nodes().keySet());
         alive.removeIf(id -> id.equals(node.id()) ? !node.answers() : !members.isAlive(id));
-        long clusterMs = node.machines().getFirst().clocks().clusterMs(node.nowMs());
-        return new JobInput.Observed(
-                state, node.authority().leads(), alive, shard -> home(state, shard), clusterMs, backups.policy);
+        return alive;
+    }
+
+    static long clusterMsOf(Node node) {
+        return node.machines().getFirst().clocks().clusterMs(node.nowMs());
     }
 
     private NodeId home(AuthorityState state, int shard) {
@@ -139,6 +153,8 @@ final class JobShell implements Leading.Listener {
                                         step(isAnswered ? new JobInput.Done(task) : new JobInput.Unanswered(task)));
             case JobEffect.ListStore(long task) -> ask(task, () -> new JobInput.Listed(task, archive.catalogue()));
             case JobEffect.CheckChain(long task, BackupRef ref) -> ask(task, () -> check(task, ref));
+            case JobEffect.ListLogs(long task, var clusters) -> ask(task, () -> listLog(task, clusters.getLast()));
+            case JobEffect.CheckPoint(long task, var source) -> ask(task, () -> check(task, source.backup()));
             case JobEffect.WriteManifest order -> ask(order.task(), () -> complete(order));
             case JobEffect.Delete order -> delete(order, 0);
             case JobEffect.TakeRange order ->
@@ -174,6 +190,11 @@ final class JobShell implements Leading.Listener {
         } else {
             upload(task, backup, cut.order.slots(), (CutResult.Taken) cut.result, cut.stored);
         }
+    }
+
+    private JobInput listLog(long task, String cluster) {
+        List<PointName> names = backups.log == null ? List.of() : backups.log.list();
+        return new JobInput.LogsListed(task, Collections.singletonMap(cluster, names));
     }
 
     private JobInput check(long task, BackupRef ref) {
@@ -233,30 +254,11 @@ final class JobShell implements Leading.Listener {
         });
     }
 
-    /**
-     * Sends the store a request, which takes effect even if the process has ended meanwhile. It may fail before or
-     * after that.
-     *
-     * @param work runs at the store, and returns what the process does next
-     */
     private void request(long task, Supplier<Action> work) {
-        backups.travel(() -> {
-            Action next = attempt(task, work);
-            backups.travel(() -> node.run(life, next));
-        });
-    }
-
-    private Action attempt(long task, Supplier<Action> work) {
-        try {
-            if (abandoned.contains(task) && dice.chance(500)) {
-                throw new BackupFailure(BackupFailure.Code.CANCELLED, "the task was abandoned");
-            }
-            backups.failAtTimes();
-            Action next = work.get();
-            backups.failAtTimes();
-            return next;
-        } catch (BackupFailure failure) {
-            return () -> step(new JobInput.Failed(task, failure));
-        }
+        backups.request(
+                next -> node.run(life, next),
+                () -> abandoned.contains(task) && dice.chance(500),
+                work,
+                failure -> step(new JobInput.Failed(task, failure)));
     }
 }
