@@ -37,6 +37,8 @@ public final class Backlog implements AutoCloseable {
     private static final int LOOK_MS = 100;
 
     /**
+     * What a backlog may take.
+     *
      * @param queueBytes a batch is refused while so much waits for the writer
      * @param memoryBytes how much stays in memory once it is encoded
      * @param marginBytes the files leave so much free beside the disk's reserve
@@ -46,7 +48,8 @@ public final class Backlog implements AutoCloseable {
 
         /** The margin has room for an upload's pieces, and for what clients write until the files are deleted. */
         public static Limits ofHeap(long heapBytes) {
-            return new Limits(heapBytes / 6, Math.min(heapBytes / 32, 16 << 20), 128 << 20, heapBytes / 8 / BATCH_BYTES);
+            return new Limits(
+                    heapBytes / 6, Math.min(heapBytes / 32, 16 << 20), 128 << 20, heapBytes / 8 / BATCH_BYTES);
         }
     }
 
@@ -87,7 +90,7 @@ public final class Backlog implements AutoCloseable {
         this.files = new RunFiles(transfers.scratch(), limits.marginBytes);
     }
 
-    /** @param bytes about the size of the objects, which nobody may change any more */
+    /** Queues the objects, which nobody may change any more, and which have about this size. */
     public synchronized void keep(long batch, Map<Key, KvObject> objects, long bytes) {
         if (queuedBytes >= limits.queueBytes) {
             listener.onLost(batch, "they come faster than the disk takes them");

@@ -88,7 +88,7 @@ public final class LogArchive {
         return timeline(backups.get()::contains);
     }
 
-    /** @param hasBackup as for {@link Timeline} */
+    /** For a caller that has listed the backups already. */
     public Timeline timeline(Predicate<String> hasBackup) {
         return new Timeline(names(), hasBackup);
     }

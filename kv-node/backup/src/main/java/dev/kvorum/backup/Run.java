@@ -30,6 +30,7 @@ sealed interface Run {
 
     long sizeBytes();
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
     record InMemory(byte[] bytes) implements Run {
         @Override
         public long sizeBytes() {

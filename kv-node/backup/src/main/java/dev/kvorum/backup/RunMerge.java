@@ -30,7 +30,8 @@ final class RunMerge implements AutoCloseable {
 
     private record Head(Key key, Run.Cursor cursor) {}
 
-    private final PriorityQueue<Head> heads = new PriorityQueue<>((one, other) -> Key.STORE_ORDER.compare(one.key, other.key));
+    private final PriorityQueue<Head> heads =
+            new PriorityQueue<>((one, other) -> Key.STORE_ORDER.compare(one.key, other.key));
     private final Map<Path, FileChannel> files = new HashMap<>();
 
     /** Takes runs until it is full, and leaves the others in the iterator. */

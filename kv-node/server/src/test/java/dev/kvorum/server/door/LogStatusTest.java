@@ -21,7 +21,8 @@ class LogStatusTest {
         assertThat(status.state()).isEqualTo(ChangeLog.State.BLOCKED);
         assertThat(status.problem().code()).isEqualTo("nodes_too_old");
         assertThat(status.problem().message())
-                .contains(status.cluster().nodes().firstEntry().getValue().node().name());
+                .contains(
+                        status.cluster().nodes().firstEntry().getValue().node().name());
         assertThat(status.isSettled()).isTrue();
     }
 
