@@ -49,7 +49,7 @@ public record LogStatus(
         if (isAwaited() && !oldNodes().isEmpty()) {
             return new Setback(
                     "nodes_too_old",
-                    "the change log needs feature level " + Feature.CHANGE_LOG.level() + "; upgrade or start "
+                    "the change log needs feature level " + Feature.CHANGE_LOG.level() + "; upgrade the nodes "
                             + String.join(", ", oldNodes().stream().limit(5).toList()));
         }
         Setback own = log().problem();
@@ -70,9 +70,10 @@ public record LogStatus(
                 .orElse(Setback.NONE);
     }
 
+    /** The level of a node that has not registered yet is 0. */
     private List<String> oldNodes() {
         return currentNodes().stream()
-                .filter(node -> node.featureLevel() < Feature.CHANGE_LOG.level())
+                .filter(node -> node.featureLevel() > 0 && node.featureLevel() < Feature.CHANGE_LOG.level())
                 .map(node -> node.node().name())
                 .sorted()
                 .toList();

@@ -33,6 +33,7 @@ class LogStatusTest {
         assertThat(status.state()).isEqualTo(ChangeLog.State.STARTING);
         assertThat(status.intervalMs()).isEqualTo(5_000);
         assertThat(status.problem().isNone()).isTrue();
+        assertThat(status(WANTED, 0).state()).isEqualTo(ChangeLog.State.STARTING);
     }
 
     @Test
