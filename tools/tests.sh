@@ -64,7 +64,7 @@ programs_of_tests() {
   case ,$1, in ,-Pquick, | *,charts,*) echo helm promtool ;; esac
   case ,$1, in ,-P* | *,charts,* | *,tools/local,*) echo kubectl ;; esac
   case ,$1, in ,-Pquick, | *,tools/tidy,*) echo shellcheck ;; esac
-  case ,$1, in ,-Pslow, | *,kv-node/backup,*) echo rclone ;; esac
+  case ,$1, in ,-Pslow, | *,kv-node/backup,* | *,kv-node/server,*) echo rclone ;; esac
   case ,$1, in ,-Pslow, | *,kv-node/server,*) echo valkey-server ;; esac
 }
 

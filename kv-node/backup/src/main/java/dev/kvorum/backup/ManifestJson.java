@@ -188,8 +188,7 @@ final class ManifestJson {
         return new SlotRange(in.at("first").getIntValue(), in.at("last").getIntValue() + 1);
     }
 
-    static <T> void writeList(String field, List<T> values, Element<T> element, JsonGenerator out)
-            throws IOException {
+    static <T> void writeList(String field, List<T> values, Element<T> element, JsonGenerator out) throws IOException {
         out.writeArrayFieldStart(field);
         for (T value : values) {
             out.writeStartObject();

@@ -3,7 +3,6 @@ package dev.kvorum.backup;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.StoredFile;
 import dev.kvorum.core.backup.log.LogReplay;
-import dev.kvorum.core.consensus.log.Entry;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.log.LoggedMark;
 import dev.kvorum.core.ring.Key;
@@ -159,7 +158,8 @@ public final class MergedLog implements AutoCloseable {
     private List<Piece> merge(List<List<Piece>> inputs, Meter meter) throws IOException {
         List<Piece> output = new ArrayList<>();
         List<Cursor> cursors = new ArrayList<>();
-        var waiting = new PriorityQueue<Cursor>(Comparator.comparing(each -> each.head().key(), Key.STORE_ORDER));
+        var waiting = new PriorityQueue<Cursor>(
+                Comparator.comparing(each -> each.head().key(), Key.STORE_ORDER));
         try (var writer = new PieceWriter(scratch, (piece, slots) -> output.add(keep(piece, slots)))) {
             for (List<Piece> input : inputs) {
                 cursors.add(new Cursor(input, SlotRange.ALL, meter));
@@ -170,7 +170,9 @@ public final class MergedLog implements AutoCloseable {
                 KvObject object = KvObject.ABSENT;
                 while (!waiting.isEmpty() && waiting.element().head().key().equals(key)) {
                     Cursor next = waiting.remove();
-                    object = object.isAbsent() ? next.head().object() : object.merge(next.head().object());
+                    object = object.isAbsent()
+                            ? next.head().object()
+                            : object.merge(next.head().object());
                     next.advanceIn(waiting);
                 }
                 writer.put(key, object);

@@ -35,7 +35,13 @@ class LogArchiveIT {
 
     private static final LogPaths PATHS = new LogPaths("a/b");
     private static final Point SAMPLE = new Point(
-            new PointName(1_234, 1_799_139_600_123L, new Base("20270105T080000Z-3f9a", 520), PointName.Link.CONTINUES, true, 17),
+            new PointName(
+                    1_234,
+                    1_799_139_600_123L,
+                    new Base("20270105T080000Z-3f9a", 520),
+                    PointName.Link.CONTINUES,
+                    true,
+                    17),
             List.of(new LogFile(-2, new StoredFile(new SlotRange(3, 9_000), 4_321, "ab".repeat(32)), "0123abcd")),
             List.of(new Deletions(1, 0), new Deletions(0, 17)),
             Replica.BUCKETS,
@@ -101,7 +107,8 @@ class LogArchiveIT {
                     ? new Base(first.id(), 980)
                     : sequence < 1_015 ? new Base(second.id(), 990) : new Base(third.id(), 1_010);
             for (String file : List.of(PATHS.manifest(name(sequence, base)), PATHS.file(sequence, 7))) {
-                Files.createDirectories(Objects.requireNonNull(store.resolve(file).getParent()));
+                Files.createDirectories(
+                        Objects.requireNonNull(store.resolve(file).getParent()));
                 Files.createFile(store.resolve(file));
             }
         }

@@ -301,9 +301,11 @@ class ReplayIT {
             }
         }
         var link = points.isEmpty() ? PointName.Link.BEGINS : PointName.Link.CONTINUES;
-        var name = new PointName(sequence, START_MS + sequence * 1_000, new Base(base.ref().id(), 1), link, false, 0);
+        var name = new PointName(
+                sequence, START_MS + sequence * 1_000, new Base(base.ref().id(), 1), link, false, 0);
         List<BucketSettings> buckets = sequence == 3
-                ? Stream.concat(Replica.BUCKETS.stream(), Stream.of(BucketSettings.named("later"))).toList()
+                ? Stream.concat(Replica.BUCKETS.stream(), Stream.of(BucketSettings.named("later")))
+                        .toList()
                 : List.of();
         log.write(new Point(name, files, List.of(), buckets, Feature.CHANGE_LOG.level()));
         points.add(name);
@@ -336,17 +338,21 @@ class ReplayIT {
 
     private void assertFails(Archive from, Code code, String end) {
         assertThatThrownBy(() -> {
-                    try (MergedLog log = from.merged(point(from, points.size() - 1), List.of(SlotRange.ALL), _ -> true);
+                    try (MergedLog log =
+                                    from.merged(point(from, points.size() - 1), List.of(SlotRange.ALL), _ -> true);
                             Chain chain = from.chain(base.ref()).upTo(log)) {
                         chain.read(SlotRange.ALL, (key, _) -> assertThat(key).isNull(), Replica.FREELY);
                     }
                 })
-                .isInstanceOfSatisfying(BackupFailure.class, failure -> assertThat(failure.code()).isEqualTo(code))
+                .isInstanceOfSatisfying(
+                        BackupFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(code))
                 .hasMessageEndingWith(end);
     }
 
     private String lastGood(int place) {
-        return "the last good point is " + Instant.ofEpochMilli(points.get(place).timeMs());
+        return "the last good point is "
+                + Instant.ofEpochMilli(points.get(place).timeMs());
     }
 
     private Path stored(String kind, long sequence) throws IOException {

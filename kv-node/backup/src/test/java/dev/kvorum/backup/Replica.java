@@ -151,8 +151,13 @@ final class Replica implements AutoCloseable {
             for (SlotRange slots : ranges) {
                 try (SlotExport export = storage.transfers().export(slots)) {
                     StoredRange earlier = finished.furthest(slots).orElse(null);
-                    Chain.Written written =
-                            chain.write(heading.ref(), slots, export, new CutResult.Taken(CutOrder.Extent.WHOLE, 0, ClearMarks.NONE), earlier, FREELY);
+                    Chain.Written written = chain.write(
+                            heading.ref(),
+                            slots,
+                            export,
+                            new CutResult.Taken(CutOrder.Extent.WHOLE, 0, ClearMarks.NONE),
+                            earlier,
+                            FREELY);
                     attempts.put(slots, written.range().attempt());
                 }
             }

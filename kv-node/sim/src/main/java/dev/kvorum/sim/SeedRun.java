@@ -116,7 +116,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         // A quarter of the runs with moves keep the barriers of older builds.
         boolean isNewest =
                 takesBackups || (settings.faults().contains(Fault.NEW_RING) && seed / 4 % 4 != 3) || hasOutage;
-        world = new World(settings.world(), isNewest || aim != null ? healing.atNewestLevel() : healing, luck, trail, this);
+        world = new World(
+                settings.world(), isNewest || aim != null ? healing.atNewestLevel() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
         clients = new Clients(
@@ -194,7 +195,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     private PointRun pointsOn(Backups bases, PointRun.Aim aim, Dice luck) {
-        var quorum = new QuorumPointChecker(checker, clients.keys(), settings.world().factor());
+        var quorum =
+                new QuorumPointChecker(checker, clients.keys(), settings.world().factor());
         var truth = new Truth(quorum, led.transactions(), this::excusedUntilUs, clocks::latestMs);
         var run = new PointRun(world, bases, truth, aim, luck.split());
         led.showRoundsTo(run::onDecided);

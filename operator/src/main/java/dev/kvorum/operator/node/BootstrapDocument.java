@@ -108,7 +108,8 @@ public record BootstrapDocument(
             // After the backup's id, the nodes add the numbers by which they find the point.
             return point == null
                     ? "backup " + backup
-                    : "the recovery point " + point + " (backup " + backup.replaceFirst("_.*", "") + " and its change log)";
+                    : "the recovery point " + point + " (backup " + backup.replaceFirst("_.*", "")
+                            + " and its change log)";
         }
 
         public Origin at(long wallMs) {

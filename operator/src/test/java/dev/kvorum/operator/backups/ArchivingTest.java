@@ -85,7 +85,8 @@ class ArchivingTest {
             assertThat(Duration.between(shownPoint(), log.newest())).isLessThan(Duration.ofSeconds(45));
         }
         assertThat(writes).isBetween(10, 14);
-        ground.assertCondition(ARCHIVING, "PointsCurrent", "since " + ground.continuous().restorableFrom());
+        ground.assertCondition(
+                ARCHIVING, "PointsCurrent", "since " + ground.continuous().restorableFrom());
     }
 
     @ParameterizedTest
@@ -131,7 +132,9 @@ class ArchivingTest {
         ground.runAfter(Duration.ofSeconds(20)).assertCondition(ARCHIVING, "PointsCurrent", "any time");
         ground.runAfter(Duration.ofMinutes(2))
                 .assertCondition(
-                        ARCHIVING, "AuthoritySilent", "point is " + ground.continuous().newestPoint());
+                        ARCHIVING,
+                        "AuthoritySilent",
+                        "point is " + ground.continuous().newestPoint());
     }
 
     @Test

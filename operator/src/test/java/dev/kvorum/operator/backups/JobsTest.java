@@ -146,8 +146,8 @@ class JobsTest {
 
         String name = "kvrestore/undo/uid-KVRestore/undo-1";
         assertThat(ground.jobs.accepted())
-                .containsExactly(new JobOrder.Restore(
-                        name, null, null, "2026-01-01T09:00:00Z", "orders", null, "copy", "keep"));
+                .containsExactly(
+                        new JobOrder.Restore(name, null, null, "2026-01-01T09:00:00Z", "orders", null, "copy", "keep"));
         assertThat(ground.api.get(KVRestore.class, "undo").getStatus().point()).isEqualTo(ground.jobs.point);
     }
 

@@ -37,11 +37,10 @@ record LogPolicy(BackupFiles files, String store, @Nullable LogSettings settings
 
     /** Frozen: a release that named a store otherwise would break the log. New credentials or keys do not. */
     private static String nameOf(StoreSettings store) {
-        String place =
-                switch (store.place()) {
-                    case Place.Directory(String path) -> path;
-                    case Place.S3 s3 -> s3.endpoint() + "\n" + s3.bucket();
-                };
+        String place = switch (store.place()) {
+            case Place.Directory(String path) -> path;
+            case Place.S3 s3 -> s3.endpoint() + "\n" + s3.bucket();
+        };
         return UUID.nameUUIDFromBytes((place + "\n" + store.prefix()).getBytes(StandardCharsets.UTF_8))
                 .toString();
     }

@@ -26,7 +26,9 @@ final class Overviews {
             if (!timeline.ranges().isEmpty()) {
                 List<BucketSettings> buckets = cluster.equals(lineage.clusterId())
                         ? state.buckets()
-                        : archive.manifest(usable.of(cluster).backups().getLast().ref()).buckets();
+                        : archive.manifest(
+                                        usable.of(cluster).backups().getLast().ref())
+                                .buckets();
                 events.addAll(archive.log(cluster).events(timeline, buckets));
             }
         });

@@ -88,7 +88,8 @@ final class StoreThreads {
     }
 
     JobInput.Policy policy(Bootstrap.@Nullable Origin origin, Lineage.Scope scope) {
-        return settings.map(known -> new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope, logKeepMs))
+        return settings.map(known ->
+                        new JobInput.Policy(known.fullEveryMs(), known.keepMs(), keyId, origin, scope, logKeepMs))
                 .orElseGet(() -> new JobInput.Policy(0, BackupSettings.FOR_EVER_MS, "", origin, scope));
     }
 

@@ -139,7 +139,9 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         Manifest manifest = store.manifest(source, errand);
         Rewrite rewrite = Rewrite.of(manifest.buckets(), keys.bucket(), prefix, keys.into(), existing);
         chain.upTo(store.log(source, rewrite.slots(), rewrite::needs, errand));
-        long takenMs = source.point() == null ? manifest.heading().beganMs() : source.point().timeMs();
+        long takenMs = source.point() == null
+                ? manifest.heading().beganMs()
+                : source.point().timeMs();
         RestoreCounts tally = new WriteBack(node, this::submit, storage.get(), largeTurn)
                 .send(chain, task.slots(), rewrite, takenMs, errand);
         Findings.Finding unfit = tally.unfit();

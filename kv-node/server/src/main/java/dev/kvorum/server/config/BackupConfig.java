@@ -15,6 +15,7 @@ import dev.kvorum.core.backup.catalogue.Lineage;
  */
 public record BackupConfig(
         @Setting(byDefault = "cluster") String backupScope,
+
         @Setting(byDefault = "0", unit = "bytes", least = 0, most = 1L << 44)
         long changeLogBacklogBytes) {
 

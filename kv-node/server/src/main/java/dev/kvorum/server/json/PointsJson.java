@@ -59,8 +59,8 @@ public final class PointsJson {
         } else if (fields.has("before")) {
             throw new InvalidJson("use either at or before");
         }
-        return OptionalLong.of(fields.parsed(
-                "at", text -> text.equals(Catalogue.LATEST) ? JobOrder.ANY_TIME : parse(text)));
+        return OptionalLong.of(
+                fields.parsed("at", text -> text.equals(Catalogue.LATEST) ? JobOrder.ANY_TIME : parse(text)));
     }
 
     static long parse(String time) {

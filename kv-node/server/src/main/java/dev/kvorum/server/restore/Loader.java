@@ -113,7 +113,10 @@ public final class Loader implements RestoreControl {
                 .distinct()
                 .toList();
         return choice.withLog(
-                catalogue, archive.clusterName(), archive.logs(clusters), id -> archive.log(id).hasChanges());
+                catalogue,
+                archive.clusterName(),
+                archive.logs(clusters),
+                id -> archive.log(id).hasChanges());
     }
 
     private static Bootstrap.Origin originOf(RestoreSource source, Archive archive, Pacing pacing) {
@@ -132,8 +135,8 @@ public final class Loader implements RestoreControl {
             if (!loaded.isComplete(share)) {
                 try (Archive archive = open()) {
                     // A repeated attempt shows the last failure until it has come further.
-                    IntConsumer onPercent = percent -> work.status =
-                            percent > work.status.percent() ? loading.apply(percent) : work.status;
+                    IntConsumer onPercent = percent ->
+                            work.status = percent > work.status.percent() ? loading.apply(percent) : work.status;
                     new ShardLoad(storage, loaded, share, () -> isWanted(work), onPercent).run(archive);
                 }
             }

@@ -55,7 +55,9 @@ class PointRestoreIT {
     }
 
     private static void assertOtherTimesAreRefused(BackupSite site) {
-        assertThat(restore(site, "2001-01-01T00:00:00Z", "early").getJsonObject("cause").encode())
+        assertThat(restore(site, "2001-01-01T00:00:00Z", "early")
+                        .getJsonObject("cause")
+                        .encode())
                 .contains("no_point", "the nearest is");
         for (String fields : List.of("'at':'2027-01-05T09:00:00'", "'at':'latest','backup':'20270105T090000Z-3f9a'")) {
             String body = "{'bucket':'redis'," + fields + "}";
@@ -71,13 +73,20 @@ class PointRestoreIT {
         try (var nodes = new LoopbackNodes(directory.resolve("second"), Map.of("KV_NODE_KEYS", keys.toString()), 1);
                 var admin = new Administrator(nodes)) {
             nodes.buckets.add(BucketSettings.shardedRedis("redis"));
-            JsonObject latest = await(admin, "search", new JsonObject(), "found").getJsonObject("origin");
+            JsonObject latest =
+                    await(admin, "search", new JsonObject(), "found").getJsonObject("origin");
             assertThat(latest.getString("point")).isGreaterThan(good);
-            nodes.buckets.addAll(List.of(BucketSettings.shardedRedis("undone"), BucketSettings.shardedRedis("present")));
-            await(admin, "load", JsonObject.of("founding", nodes.document("second", 8).put("origin", latest)), "loaded");
+            nodes.buckets.addAll(
+                    List.of(BucketSettings.shardedRedis("undone"), BucketSettings.shardedRedis("present")));
+            await(
+                    admin,
+                    "load",
+                    JsonObject.of("founding", nodes.document("second", 8).put("origin", latest)),
+                    "loaded");
             nodes.restart(0);
 
-            JsonObject origin = await(admin, "search", JsonObject.of("at", good), "found").getJsonObject("origin");
+            JsonObject origin =
+                    await(admin, "search", JsonObject.of("at", good), "found").getJsonObject("origin");
             // An operator of 0.3.0 drops this field.
             assertThat(origin.remove("point")).isEqualTo(good);
             JsonObject document =
@@ -89,7 +98,8 @@ class PointRestoreIT {
             assertThat(ask(nodes, "default", "EXISTS kept;EXISTS added;EXISTS gone"))
                     .containsExactly(":1", ":1", ":0");
 
-            LoopbackNodes.awaitTrue("it lists", () -> admin.code(0, "GET", "points", "").equals("ok"));
+            LoopbackNodes.awaitTrue(
+                    "it lists", () -> admin.code(0, "GET", "points", "").equals("ok"));
             assertThat(admin.column(0, "points", "ranges", "cluster")).containsExactly("first");
             nodes.awaitRegistered();
             var order = JsonObject.of("at", good, "bucket", "redis", "into", "ancestral");
@@ -147,7 +157,9 @@ class PointRestoreIT {
 
     private static JsonObject restore(BackupSite site, String at, String into) {
         return site.admin.job(
-                "POST", "restores", JsonObject.of("at", at, "bucket", "redis", "into", into).encode());
+                "POST",
+                "restores",
+                JsonObject.of("at", at, "bucket", "redis", "into", into).encode());
     }
 
     private static List<String> ask(LoopbackNodes nodes, String bucket, String commands) {

@@ -75,7 +75,8 @@ class PointsUnderFaultsIT {
     }
 
     private void runFaults(ChildCluster cluster) throws Exception {
-        try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
+        try (var threads =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             try {
                 for (int node = 0; node < 3; node++) {
                     int first = node;
@@ -107,18 +108,22 @@ class PointsUnderFaultsIT {
         cluster.kill(node);
         int other = (node + 1) % 3;
         Instant killed = Instant.now();
-        ChildCluster.await("a point follows the kill", () -> Instant.parse(cluster.admin
-                        .get(other, "node")
-                        .getJsonObject("changeLog")
-                        .getString("newestPoint"))
-                .isAfter(killed));
+        ChildCluster.await(
+                "a point follows the kill",
+                () -> Instant.parse(cluster.admin
+                                .get(other, "node")
+                                .getJsonObject("changeLog")
+                                .getString("newestPoint"))
+                        .isAfter(killed));
         cluster.start(node);
         cluster.awaitServing(node);
         cluster.awaitPoint(other);
     }
 
     private static void change(ChildCluster cluster, String path, String body) {
-        ChildCluster.await(path + " is accepted", () -> cluster.admin.code(0, "POST", path, body).equals("ok"));
+        ChildCluster.await(
+                path + " is accepted",
+                () -> cluster.admin.code(0, "POST", path, body).equals("ok"));
         ChildCluster.await(path + " ends", () -> cluster.admin.isStable(0));
         cluster.awaitPoint(0);
     }
@@ -165,7 +170,8 @@ class PointsUnderFaultsIT {
 
     private static JsonObject restore(ChildCluster cluster, PointName point, String into) {
         var order = JsonObject.of("at", StoredLog.timeOf(point), "bucket", "redis", "into", into);
-        String job = "jobs/" + cluster.admin.ask(0, "POST", "restores", order.encode()).getString("id");
+        String job = "jobs/"
+                + cluster.admin.ask(0, "POST", "restores", order.encode()).getString("id");
         ChildCluster.await("the restore ends", () -> cluster.admin.get(0, job).getValue("endedAtMs") != null);
         return cluster.admin.get(0, job);
     }

@@ -64,7 +64,8 @@ class RegionLossIT {
                 JsonObject origin = second.restore("second", 64, new JsonObject());
                 assertThat(origin.getString("point")).isNotNull();
                 for (String bucket : BUCKETS) {
-                    Duration lacking = Duration.ofNanos(lostNs - firstMissingNs(second, bucket).orElse(lostNs));
+                    Duration lacking = Duration.ofNanos(
+                            lostNs - firstMissingNs(second, bucket).orElse(lostNs));
                     System.out.println("bucket " + bucket + " lacks the last " + lacking.toMillis() / 1e3 + " s");
                     assertThat(lacking).isLessThanOrEqualTo(Duration.ofSeconds(15));
                 }
@@ -91,7 +92,8 @@ class RegionLossIT {
     }
 
     private long writeUntilLost(ChildCluster cluster) throws Exception {
-        try (var threads = Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
+        try (var threads =
+                Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory())) {
             long beganNs = System.nanoTime();
             for (int number = 0; number < CONNECTIONS_EACH * BUCKETS.size(); number++) {
                 int own = number;
@@ -129,10 +131,12 @@ class RegionLossIT {
     }
 
     private OptionalLong firstMissingNs(ChildCluster cluster, String bucket) throws IOException {
-        List<Write> own = writes.stream().filter(write -> write.bucket.equals(bucket)).toList();
+        List<Write> own =
+                writes.stream().filter(write -> write.bucket.equals(bucket)).toList();
         LongStream.Builder missing = LongStream.builder();
         try (RedisTalk talk = cluster.connect(3, bucket)) {
-            for (List<Write> batch : own.stream().gather(Gatherers.windowFixed(200)).toList()) {
+            for (List<Write> batch :
+                    own.stream().gather(Gatherers.windowFixed(200)).toList()) {
                 for (Write write : batch) {
                     talk.write(RedisTalk.words("GET", write.key));
                 }

@@ -70,7 +70,8 @@ record StoredLog(Path store) {
             assertThat(cause.getString("code")).isEqualToIgnoringCase(harm.name());
             assertThat(cause.getString("message"))
                     .contains(store.relativize(file).toString())
-                    .endsWith("the last good point is " + Instant.ofEpochMilli(before(point).timeMs()));
+                    .endsWith("the last good point is "
+                            + Instant.ofEpochMilli(before(point).timeMs()));
             return cause.getString("message");
         } finally {
             Files.write(file, whole);

@@ -85,13 +85,15 @@ final class LeaderPoint {
             this.times = rounds.timesBetween(slots, beganUs, timedUs);
             rounds.keysIn(slots).forEach(keys::add);
             for (Key key : restored.keySet()) {
-                Violation.unless(
-                        !slots.contains(key.slot()) || keys.contains(key), "R1: no round has decided %s", key);
+                Violation.unless(!slots.contains(key.slot()) || keys.contains(key), "R1: no round has decided %s", key);
             }
             for (DecidedRounds.Transaction transaction : rounds.transactions()) {
                 if (transaction.decisionRevision != 0) {
-                    transaction.parts.subMap(slots.first(), slots.end()).values().forEach(part ->
-                            commits.add(new Commit(transaction, part, rounds.appliedRevision(part))));
+                    transaction
+                            .parts
+                            .subMap(slots.first(), slots.end())
+                            .values()
+                            .forEach(part -> commits.add(new Commit(transaction, part, rounds.appliedRevision(part))));
                 }
             }
         }
@@ -151,7 +153,9 @@ final class LeaderPoint {
         private boolean showsAll(Map<Key, KvObject> result) {
             return result.entrySet().stream().allMatch(change -> {
                 KvObject found = found(change.getKey());
-                return shows(found, found.isAbsent() ? change.getValue() : Restamp.at(found.highestHlc(), change.getValue()));
+                return shows(
+                        found,
+                        found.isAbsent() ? change.getValue() : Restamp.at(found.highestHlc(), change.getValue()));
             });
         }
 

@@ -114,7 +114,9 @@ final class LogShell {
             run.checker.onTimed(proceed, observedUs);
         }
         node.authority()
-                .decide(command, isAnswered -> step(isAnswered ? new LogInput.Done(task) : new LogInput.Unanswered(task)));
+                .decide(
+                        command,
+                        isAnswered -> step(isAnswered ? new LogInput.Done(task) : new LogInput.Unanswered(task)));
     }
 
     private void upload(LogEffect.Upload order) {
@@ -149,8 +151,9 @@ final class LogShell {
                 List<PointName> names = store.list();
                 long needed = new Timeline(names, backups::contains).firstNeeded(order.sinceMs());
                 long keepFrom = Math.min(order.keepFrom(), needed);
-                List<PointName> needless =
-                        names.stream().filter(name -> name.sequence() < keepFrom).toList();
+                List<PointName> needless = names.stream()
+                        .filter(name -> name.sequence() < keepFrom)
+                        .toList();
                 return () -> delete(order, needless, keepFrom);
             });
         });

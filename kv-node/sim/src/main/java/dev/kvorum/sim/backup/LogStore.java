@@ -96,13 +96,14 @@ final class LogStore {
         for (PointName name : plan.manifests()) {
             Point point = Objects.requireNonNull(manifests.get(name.toString()));
             buckets = point.buckets().isEmpty() ? buckets : point.buckets();
-            point.files().forEach(file -> read(name, file).forEach((key, object) -> {
-                if (LoggedMark.isMark(key)) {
-                    replay.addMark(key, object);
-                } else {
-                    logged.merge(key, object, KvObject::merge);
-                }
-            }));
+            point.files()
+                    .forEach(file -> read(name, file).forEach((key, object) -> {
+                        if (LoggedMark.isMark(key)) {
+                            replay.addMark(key, object);
+                        } else {
+                            logged.merge(key, object, KvObject::merge);
+                        }
+                    }));
         }
 
         var ref = new BackupRef(paths.clusterId(), plan.base().backup());
@@ -112,7 +113,9 @@ final class LogStore {
         merged.putAll(logged);
         base.forEach((key, object) -> merged.merge(key, object, KvObject::merge));
         TreeMap<Integer, Long> horizons = new TreeMap<>();
-        archive.manifest(ref).ranges().forEach(range -> horizons.put(range.slots().first(), range.horizonMs()));
+        archive.manifest(ref)
+                .ranges()
+                .forEach(range -> horizons.put(range.slots().first(), range.horizonMs()));
 
         Map<Key, KvObject> objects = new TreeMap<>(Key.STORE_ORDER);
         for (Key key : merged.keySet()) {

@@ -104,7 +104,9 @@ final class PointAmbushes {
 
     /** Restarts a node that has just left a replica set, and one that stays. */
     private void strikeFormerSets(AuthorityState before, AuthorityState after) {
-        for (int shard = 0; after.epoch() != before.epoch() && shard < before.shards().size(); shard++) {
+        for (int shard = 0;
+                after.epoch() != before.epoch() && shard < before.shards().size();
+                shard++) {
             List<NodeId> former = before.shards().get(shard).row().replicas();
             List<NodeId> present = after.shards().get(shard).row().replicas();
             if (hasSeenPoint && !present.containsAll(former) && dice.chance(strikesPerMille)) {
@@ -112,7 +114,8 @@ final class PointAmbushes {
                 NodeId staying = dice.pick(present);
                 former.stream()
                         .filter(node -> node.equals(staying) || !present.contains(node))
-                        .forEach(node -> blows.after(0, () -> restart(world.nodes().get(world.indexOf(node)))));
+                        .forEach(node ->
+                                blows.after(0, () -> restart(world.nodes().get(world.indexOf(node)))));
             }
         }
     }

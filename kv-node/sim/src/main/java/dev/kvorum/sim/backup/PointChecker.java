@@ -61,7 +61,12 @@ final class PointChecker {
      * @param timedUs when the authority's leader read the clock for the point's time
      * @param lostSets the replica sets since the point before, of which a majority has lost its records meanwhile
      */
-    private record Attempt(long beganUs, long timedUs, List<BucketSettings> buckets, boolean isAmidFaults, List<List<NodeId>> lostSets) {}
+    private record Attempt(
+            long beganUs,
+            long timedUs,
+            List<BucketSettings> buckets,
+            boolean isAmidFaults,
+            List<List<NodeId>> lostSets) {}
 
     private record Written(Key key, Dot dot) {}
 
@@ -172,7 +177,7 @@ final class PointChecker {
         ChangeLog before = agreed.before().changeLog();
         ChangeLog after = agreed.after().changeLog();
         boolean isRewritten = (agreed.answer() instanceof CommandResult.LossAccepted accepted
- && agreed.before().shards().get(accepted.shard()).loss() == Loss.POSSIBLE)
+                        && agreed.before().shards().get(accepted.shard()).loss() == Loss.POSSIBLE)
                 || (agreed.before().isFounded()
                         && agreed.before().charter().generation()
                                 != agreed.after().charter().generation());
@@ -206,7 +211,9 @@ final class PointChecker {
             NodeEntry entry = state.node(node);
             return entry == null
                     || !entry.isCurrent()
-                    || (failuresInRow >= PATIENT_FAILURES && closing != null && !closing.closed().contains(node))
+                    || (failuresInRow >= PATIENT_FAILURES
+                            && closing != null
+                            && !closing.closed().contains(node))
                     || lostUs.getOrDefault(node, 0L) >= savedUs.getOrDefault(node, 0L);
         };
         boolean hasCause = Stream.<Collection<NodeId>>concat(
@@ -320,11 +327,11 @@ final class PointChecker {
         }
         Base base = Objects.requireNonNull(name.base());
         // A deposed leader's write may come very late.
-        boolean isNewest = name.sequence() == world.authority().latest().changeLog().sequence();
+        boolean isNewest =
+                name.sequence() == world.authority().latest().changeLog().sequence();
         try {
             Optional<Timeline.Plan> plan = timeline(name.sequence()).latest();
-            Violation.unless(
-                    plan.isPresent() || backups.isCondemned(base.backup()), "R6: %s cannot be restored", name);
+            Violation.unless(plan.isPresent() || backups.isCondemned(base.backup()), "R6: %s cannot be restored", name);
             if (plan.isPresent()) {
                 restore(plan.get(), attempt);
                 awaitedSinceUs = isAwaited ? Long.MAX_VALUE : awaitedSinceUs;
@@ -365,8 +372,12 @@ final class PointChecker {
             if (isLed(key)) {
                 led.put(key, object);
             } else {
-                object.siblings().forEach(sibling -> Violation.unless(
-                        stored.contains(new Written(key, sibling.dot())), "R5: nobody wrote %s of %s", sibling, key));
+                object.siblings()
+                        .forEach(sibling -> Violation.unless(
+                                stored.contains(new Written(key, sibling.dot())),
+                                "R5: nobody wrote %s of %s",
+                                sibling,
+                                key));
             }
         });
         new LeaderPoint(rounds, led, attempt.beganUs, attempt.timedUs, deadMs).check(promisedShards());
@@ -377,7 +388,8 @@ final class PointChecker {
                         result.objects(),
                         result.merged());
         // Most such points have all writes by luck, because the last replica has had them too.
-        Violation.unless(attempt.lostSets.isEmpty(), "R10: a point follows the failure of most of %s", attempt.lostSets);
+        Violation.unless(
+                attempt.lostSets.isEmpty(), "R10: a point follows the failure of most of %s", attempt.lostSets);
         restored++;
         amidFaults += attempt.isAmidFaults ? 1 : 0;
     }

@@ -29,6 +29,7 @@ final class KeyLedger {
 
     /** The promises that writers got, by the dot of their write. */
     final TreeMap<Dot, Promise> acknowledged = new TreeMap<>();
+
     private final List<Promise> promises = new ArrayList<>();
     private final TreeMap<Dot, Promise> owed = new TreeMap<>();
     private final TreeMap<Long, Attempt> attempts = new TreeMap<>();

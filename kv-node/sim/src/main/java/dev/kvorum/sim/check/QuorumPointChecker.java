@@ -44,7 +44,11 @@ public final class QuorumPointChecker {
                 if (isOwed(bounds, promise) && !dots.isVoid(key, promise)) {
                     Issued write = Objects.requireNonNull(ledger.find(dot));
                     Violation.unless(
-                            shown.covers(promise.version()), "R4: a point has %s at %s, without %s", key, shown, promise);
+                            shown.covers(promise.version()),
+                            "R4: a point has %s at %s, without %s",
+                            key,
+                            shown,
+                            promise);
                     requireShown(key, write, object, bounds.deadMs);
                 }
             });
@@ -61,7 +65,11 @@ public final class QuorumPointChecker {
     private void requireShown(Key key, Issued write, KvObject restored, long deadMs) {
         for (Sibling sibling : restored.live(deadMs)) {
             Violation.unless(
-                    !write.kills(sibling.dot()), "R5: a point brings back %s of %s, which %s replaced", sibling, key, write);
+                    !write.kills(sibling.dot()),
+                    "R5: a point brings back %s of %s, which %s replaced",
+                    sibling,
+                    key,
+                    write);
         }
         Dot dot = write.sibling.dot();
         Violation.unless(

@@ -50,6 +50,13 @@ public record Luck(Dice settings, Dice nodes, Dice network, Dice disks, Dice cha
     private static Luck splitFrom(long seed) {
         Dice root = new Dice(new SplittableRandom(seed));
         return new Luck(
-                root.split(), root.split(), root.split(), root.split(), root.split(), root.split(), root.split(), root.split());
+                root.split(),
+                root.split(),
+                root.split(),
+                root.split(),
+                root.split(),
+                root.split(),
+                root.split(),
+                root.split());
     }
 }

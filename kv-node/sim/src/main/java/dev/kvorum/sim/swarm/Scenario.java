@@ -160,7 +160,19 @@ public enum Scenario {
     /** The scenario to which this seed of {@link #POINTS} adds its faults. Any other is its own. */
     public Scenario beneathPoints(long seed) {
         List<Scenario> turns = List.of(
-                TRANSACTIONS, QUEUE, LEADER, REPAIR, TRANSACTIONS, RING, CALM, CLEARS, QUEUE, CRASH, TRANSACTIONS, CACHE, CLOCK);
+                TRANSACTIONS,
+                QUEUE,
+                LEADER,
+                REPAIR,
+                TRANSACTIONS,
+                RING,
+                CALM,
+                CLEARS,
+                QUEUE,
+                CRASH,
+                TRANSACTIONS,
+                CACHE,
+                CLOCK);
         return this == POINTS ? turns.get(Math.floorMod(seed, turns.size())) : this;
     }
 

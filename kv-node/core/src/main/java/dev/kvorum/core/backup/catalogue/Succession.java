@@ -120,7 +120,8 @@ record Succession(Catalogue all, String name, Map<String, Long> loggedUntilMs) {
                 backups.getLast().clusterName(),
                 backups.getFirst().heading().beganMs(),
                 Math.max(backups.getLast().heading().beganMs(), loggedMs == null ? 0 : loggedMs),
-                loggedMs == null && backups.stream().allMatch(each -> each.contents().keys() == 0));
+                loggedMs == null
+                        && backups.stream().allMatch(each -> each.contents().keys() == 0));
     }
 
     private boolean isOwn(Writer writer) {

@@ -14,10 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param parent the id of the backup that it builds on; empty if it is full
  * @param point up to which a restore or rehearsal replays the change log; null if it reads the backup alone
  */
-public record Subject(BackupRef ref, String parent, long sequence, @Nullable PointRef point) {
+public record Subject(
+        BackupRef ref,
+        String parent,
+        long sequence,
+        @Nullable PointRef point) {
 
     /** From feature level 22 on, this may precede the stored form. No cluster's id has a space. */
     private static final String WITH_POINT = " ";
+
     public static final Subject NONE = new Subject(new BackupRef("", ""), "", 0);
 
     public Subject(BackupRef ref, String parent, long sequence) {

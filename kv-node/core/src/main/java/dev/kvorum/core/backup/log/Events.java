@@ -49,7 +49,11 @@ public final class Events {
      * @param deletions of a burst; 0 for a flush
      */
     public record Event(
-            long timeMs, @Nullable PointName before, @Nullable String bucket, OptionalInt database, long deletions) {
+            long timeMs,
+            @Nullable PointName before,
+            @Nullable String bucket,
+            OptionalInt database,
+            long deletions) {
 
         public boolean isFlush() {
             return deletions == 0;

@@ -291,12 +291,11 @@ public final class Timeline {
         List<String> times = LongStream.concat(before.stream(), after.stream())
                 .mapToObj(ms -> Instant.ofEpochMilli(ms).toString())
                 .toList();
-        String nearest =
-                switch (times.size()) {
-                    case 0 -> "it has no points at all";
-                    case 1 -> "the nearest is " + times.getFirst();
-                    default -> "the nearest are " + String.join(" and ", times);
-                };
+        String nearest = switch (times.size()) {
+            case 0 -> "it has no points at all";
+            case 1 -> "the nearest is " + times.getFirst();
+            default -> "the nearest are " + String.join(" and ", times);
+        };
         return new BackupFailure(
                 BackupFailure.Code.NO_POINT,
                 "the change log has no point at " + Instant.ofEpochMilli(timeMs) + "; " + nearest);

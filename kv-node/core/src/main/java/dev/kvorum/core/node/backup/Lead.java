@@ -181,7 +181,10 @@ final class Lead {
     private void openReading(AuthorityState before, Shelf shelf) {
         long basis = before.jobs().ended();
         if (job().order().atMs().isEmpty() && !rehearsesLog()) {
-            check(basis, () -> new RestoreSource(shelf.resolve(job().order(), lineage()).ref(), null));
+            check(
+                    basis,
+                    () -> new RestoreSource(
+                            shelf.resolve(job().order(), lineage()).ref(), null));
             return;
         }
         run(number -> new JobEffect.ListLogs(number, lineage().clusters()), JobInput.LogsListed.class, logs -> {
@@ -236,7 +239,8 @@ final class Lead {
             submit(new JobChange.Declare(job().id(), source, desk.seen().clusterMs()));
             return;
         }
-        var subject = new Subject(heading.ref(), Objects.requireNonNullElse(heading.parent(), ""), heading.sequence(), point);
+        var subject =
+                new Subject(heading.ref(), Objects.requireNonNullElse(heading.parent(), ""), heading.sequence(), point);
         submitOpen(
                 basis,
                 subject,

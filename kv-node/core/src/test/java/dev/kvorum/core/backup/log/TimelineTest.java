@@ -114,7 +114,8 @@ class TimelineTest {
         var origin = new Bootstrap.Origin(List.of("a"), loaded.name(), List.of(), 6_500);
         Logs own = new Logs("b", 20_000, "a").base().points(2);
 
-        Past past = Past.of(new Lineage("b", origin), Logs.catalogue(log, own), Logs.listing(log, own), ChangeLog.NONE, 0);
+        Past past =
+                Past.of(new Lineage("b", origin), Logs.catalogue(log, own), Logs.listing(log, own), ChangeLog.NONE, 0);
 
         assertThat(RestoreSource.of(origin)).isEqualTo(loaded);
         assertThat(past.at(3_000)).isEqualTo(loaded);
@@ -137,7 +138,9 @@ class TimelineTest {
 
     private static void assertFails(Runnable work, Code code, String text) {
         assertThatThrownBy(work::run)
-                .isInstanceOfSatisfying(BackupFailure.class, failure -> assertThat(failure.code()).isEqualTo(code))
+                .isInstanceOfSatisfying(
+                        BackupFailure.class,
+                        failure -> assertThat(failure.code()).isEqualTo(code))
                 .hasMessageContaining(text);
     }
 }

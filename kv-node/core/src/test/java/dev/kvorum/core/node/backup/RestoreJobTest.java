@@ -136,7 +136,13 @@ class RestoreJobTest {
     private static JobOrder restoreAt(long timeMs) {
         var keys = new JobOrder.Selection("default", "", "default", false);
         return new JobOrder(
-                JobOrder.Kind.RESTORE, "at-" + timeMs, false, "latest", JobOrder.ANY_TIME, keys, OptionalLong.of(timeMs));
+                JobOrder.Kind.RESTORE,
+                "at-" + timeMs,
+                false,
+                "latest",
+                JobOrder.ANY_TIME,
+                keys,
+                OptionalLong.of(timeMs));
     }
 
     private JobOrder restoreInto(String bucket) {

@@ -104,7 +104,8 @@ class LogRunnerTest {
             assertThat(log().isSettled(Cluster.NODES)).isTrue();
         }
 
-        assertThat(uploaded).containsAll(Cluster.NODES.stream().map(NodeId::toString).toList());
+        assertThat(uploaded)
+                .containsAll(Cluster.NODES.stream().map(NodeId::toString).toList());
         assertThat(log().trouble().gaps()).isZero();
     }
 
@@ -223,14 +224,20 @@ class LogRunnerTest {
     private void write(NodeId home, String name) {
         Map<Key, KvObject> objects = Map.of(new Key(0, name.getBytes(StandardCharsets.UTF_8)), KvObject.ABSENT);
         running.forEach((node, process) -> process.step(new LogInput.FromLane(new LogNews.Batch(
-                process.session, log().open(), node.equals(home) ? null : home, false, objects, VALUE_BYTES, List.of()))));
+                process.session,
+                log().open(),
+                node.equals(home) ? null : home,
+                false,
+                objects,
+                VALUE_BYTES,
+                List.of()))));
     }
 
     private void pass(long ms) {
         for (long endMs = nowMs + ms; nowMs < endMs; nowMs += 50) {
             var policy = new LogInput.Policy(settings, Long.MAX_VALUE, 20 * VALUE_BYTES, 1_000);
-            running.forEach((node, process) -> process.step(
-                    new LogInput.Observed(cluster.state, node.equals(A), new TreeSet<>(running.keySet()), nowMs, policy)));
+            running.forEach((node, process) -> process.step(new LogInput.Observed(
+                    cluster.state, node.equals(A), new TreeSet<>(running.keySet()), nowMs, policy)));
             while (!due.isEmpty()) {
                 due.remove().run();
             }
@@ -290,7 +297,8 @@ class LogRunnerTest {
             if (task instanceof LogEffect.Submit(long _, var command)) {
                 apply(command);
             } else if (isStoreDown) {
-                return new LogInput.Failed(task.task(), new BackupFailure(BackupFailure.Code.STORE_UNAVAILABLE, "down"));
+                return new LogInput.Failed(
+                        task.task(), new BackupFailure(BackupFailure.Code.STORE_UNAVAILABLE, "down"));
             } else if (task instanceof LogEffect.WritePoint write) {
                 assertThat(PointName.parse(write.point().name().toString()))
                         .contains(write.point().name());
