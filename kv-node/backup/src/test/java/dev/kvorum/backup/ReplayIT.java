@@ -288,7 +288,7 @@ class ReplayIT {
     /** The files are listed newest first, because their order must not matter. */
     private void writePoint(Archive to, List<Map<Key, KvObject>> batches) throws IOException {
         LogArchive log = to.log("a/b");
-        long sequence = points.size() + 1;
+        long sequence = points.size() + 1L;
         List<LogFile> files = new ArrayList<>();
         for (Map<Key, KvObject> batch : batches.reversed()) {
             try (Scratch scratch = replica.storage.transfers().scratch();

@@ -84,7 +84,11 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
         return latestFor(clusterName, beforeMs, Collections.emptyMap());
     }
 
-    /** @param loggedUntilMs for each cluster whose change log holds any change, the time of its last manifest */
+    /**
+     * The same where clusters have change logs.
+     *
+     * @param loggedUntilMs for each cluster whose log holds any change, the time of its last manifest
+     */
     public Summary latestFor(String clusterName, OptionalLong beforeMs, Map<String, Long> loggedUntilMs) {
         return new Succession(this, clusterName, loggedUntilMs).latest(beforeMs);
     }
