@@ -182,8 +182,8 @@ public final class Share {
     /**
      * The same with a change log. Its objects may replace those of the backup, so only the larger of the two counts.
      *
-     * @param logBytes the size of the local files that hold the log's objects in the missing shards. They stay until all
-     *     are loaded, and {@code roomBytes} is from before they were written
+     * @param logBytes the size of the local files that hold the log's objects in the missing shards. They stay until
+     *     all are loaded, and {@code roomBytes} is from before they were written
      */
     public void requireRoom(
             Manifest manifest, long chainBytes, long logBytes, List<SlotRange> missing, long roomBytes) {
