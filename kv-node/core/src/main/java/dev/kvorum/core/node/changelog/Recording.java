@@ -32,6 +32,7 @@ final class Recording {
     private final List<SlotRange> complete = new ArrayList<>();
     private LogOrder order = LogOrder.NONE;
     private long resumeAtMs = Long.MIN_VALUE;
+    private long earlyPointAtMs = Long.MIN_VALUE;
     private int drops;
 
     /** The interval of the attempt for which the lanes have the order, and whether that is the one for its uploads. */
@@ -119,6 +120,7 @@ final class Recording {
         if (choice != null && choice.interval() == log.completed()) {
             batches.onCompleted(choice);
             drops = 0;
+            earlyPointAtMs = desk.nowMs() + desk.config.retryMs();
             forgetAttempt(0);
         }
         Closing closing = log.closing();
@@ -136,7 +138,17 @@ final class Recording {
             }
         } else if (closing != null) {
             takePart(closing);
+        } else if (needsEarlyPoint(log)) {
+            reports.submit(new LogChange.Begin(log.open()));
         }
+    }
+
+    /** Under heavy writes, the copies of two whole intervals could pass the limit although the store works. */
+    private boolean needsEarlyPoint(ChangeLog log) {
+        return batches.bytes() > desk.seen().policy().backlogBytes() / 3
+                && log.unwritten() == null
+                && log.trouble().failures() == 0
+                && desk.nowMs() >= earlyPointAtMs;
     }
 
     private void takePart(Closing closing) {

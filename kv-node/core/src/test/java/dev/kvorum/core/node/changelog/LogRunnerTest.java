@@ -149,6 +149,18 @@ class LogRunnerTest {
     }
 
     @Test
+    void heavyWritesBringThePointsForwardInsteadOfFillingTheBacklog() {
+        for (int key = 0; key < 100; key++) {
+            write(A, "key-" + key);
+            pass(200);
+        }
+        pass(6_000);
+
+        assertThat(uploaded).hasSize(100);
+        assertThat(log().trouble().gaps()).isZero();
+    }
+
+    @Test
     void anOutageIsNamedAndLosesNothingWhileTheBacklogHasRoom() {
         isStoreDown = true;
         write(A, "x");
