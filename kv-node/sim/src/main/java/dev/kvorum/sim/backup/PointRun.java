@@ -227,7 +227,9 @@ public final class PointRun {
     }
 
     long tickUs(Node node) {
-        return !hasFaults ? dice.between(20_000L, isResting ? 400_000 : 100_000) : dice.between(2_000L, longestTickUs) + ambushes.lagUs(node);
+        return !hasFaults
+                ? dice.between(20_000L, isResting ? 400_000 : 100_000)
+                : dice.between(2_000L, longestTickUs) + ambushes.lagUs(node);
     }
 
     LogInput.Policy policy() {
