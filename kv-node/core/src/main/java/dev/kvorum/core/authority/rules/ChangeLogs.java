@@ -47,7 +47,8 @@ final class ChangeLogs {
         }
         var log = new ChangeLogDraft(draft.changeLog);
         if (isRecovery) {
-            log.onRecovery(Rules::block);
+            // Unlike epochs, these numbers reach the end of a block, and the lost generation may have passed it.
+            log.onRecovery(number -> Rules.block(number) + Rules.RECOVERY_BLOCK);
         } else if (command instanceof Command.AcceptLoss(int shard, long _) && draft.epoch != before.epoch()) {
             log.breakOff("a possible loss in shard " + shard + " was accepted");
         }
@@ -121,6 +122,11 @@ final class ChangeLogs {
         @Override
         public int featureLevel() {
             return draft.featureLevel;
+        }
+
+        @Override
+        public long unusedNumber() {
+            return Math.min(draft.charter.generation() - 1, Integer.MAX_VALUE) * Rules.RECOVERY_BLOCK;
         }
 
         @Override

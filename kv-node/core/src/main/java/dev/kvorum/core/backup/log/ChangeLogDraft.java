@@ -44,6 +44,9 @@ public final class ChangeLogDraft {
 
         int featureLevel();
 
+        /** No earlier generation has reached this interval or manifest, if this one knows of no log. */
+        long unusedNumber();
+
         String nameOf(NodeId node);
     }
 
@@ -80,7 +83,7 @@ public final class ChangeLogDraft {
             return;
         }
         switch (change) {
-            case LogChange.Configure(var next) -> configure(next);
+            case LogChange.Configure(var next) -> configure(next, cluster);
             case LogChange.Join(var node, long session) -> join(node, session, cluster);
             case LogChange.Begin(long interval) -> begin(interval);
             case LogChange.Closed(long interval, var node, long session, var complete) ->
@@ -106,7 +109,7 @@ public final class ChangeLogDraft {
         return Optional.ofNullable(closing).filter(attempt -> attempt.interval() == interval);
     }
 
-    private void configure(LogSettings next) {
+    private void configure(LogSettings next, Cluster cluster) {
         if (!next.isOn() || !next.store().equals(settings.store())) {
             breakOff("the backup store has changed");
             tail = Tail.NONE;
@@ -116,7 +119,10 @@ public final class ChangeLogDraft {
             trouble = new ChangeLog.Trouble(0, Setback.NONE, trouble.gaps(), "");
         }
         settings = next;
-        open = Math.max(1, open);
+        if (open == 0) {
+            sequence = cluster.unusedNumber();
+            open = sequence + 1;
+        }
     }
 
     /** Rule P6. The attempt begins again, because the node may have lost copies of writes that follow it. */

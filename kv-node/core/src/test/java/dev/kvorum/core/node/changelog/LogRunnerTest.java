@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.rules.Cluster;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.StoredFile;
@@ -207,6 +208,36 @@ class LogRunnerTest {
 
         assertThat(manifests.getFirst().name().sequence()).isGreaterThan(sequence + 1_000_000);
         assertThat(manifests.getFirst().name().link()).isEqualTo(PointName.Link.BEGINS);
+    }
+
+    @Test
+    void aSurvivorThatHasMissedTheWholeLogUsesNoneOfItsNumbers() {
+        ChangeLog lost = log();
+        recoverWith(ChangeLog.NONE);
+
+        assertThat(manifests.getFirst().name().sequence()).isGreaterThan(lost.sequence() + 1_000_000);
+        assertThat(log().open()).isGreaterThan(lost.open() + 1_000_000);
+    }
+
+    @Test
+    void aRecoveryAtTheEndOfABlockLeavesRoomForTheLostGeneration() {
+        long last = (1 << 20) - 1;
+        ChangeLog was = log();
+        recoverWith(new ChangeLog(
+                settings, last, last - 1, last, was.coverage(), was.bases(), null, null, was.tail(), was.trouble()));
+
+        assertThat(manifests.getFirst().name().sequence()).isGreaterThan(last + 1_000_000);
+        assertThat(log().open()).isGreaterThan(last + 1_000_000);
+    }
+
+    private void recoverWith(ChangeLog ofSurvivor) {
+        var draft = new StateDraft(cluster.state);
+        draft.changeLog = ofSurvivor;
+        cluster.state = draft.toState();
+        manifests.clear();
+        apply(new Command.Recover(2, List.of(A)));
+        Cluster.NODES.forEach(this::start);
+        pass(5_000);
     }
 
     private ChangeLog log() {
