@@ -5,7 +5,7 @@ package dev.kvorum.core.node.changelog;
  *
  * @param retryMs the pause after a failure
  * @param patienceMs for how long a lane waits for its leaders when it closes an interval
- * @param uploadMs for how long the authority's leader waits for the uploads
+ * @param uploadMs for how long the authority's leader waits for the uploads, unless an interval is longer
  * @param backupRetryMs the pause before it asks for another base, if the last has failed
  * @param backupAfterBytes it asks for a backup once the log since the last exceeds this, and a quarter of the data
  * @param backupAfterPoints it also does so after so many manifests, all of which a restore must read

@@ -118,7 +118,8 @@ final class Pacemaker {
 
     private void watchUploads(Closing closing) {
         int failed = desk.log().trouble().failures();
-        boolean isLate = waitedMs() >= LogConfig.doubled(desk.config.uploadMs(), failed);
+        long limitMs = Math.max(desk.config.uploadMs(), desk.log().settings().intervalMs());
+        boolean isLate = waitedMs() >= LogConfig.doubled(limitMs, failed);
         boolean mayHaveDied = waitedMs() >= desk.config.patienceMs(failed);
         closing.closed().stream()
                 .filter(node -> closing.awaitsUpload(node)

@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -52,8 +53,10 @@ class LogRunnerTest {
     private final List<Point> manifests = new ArrayList<>();
     private final List<String> uploaded = new ArrayList<>();
     private final ArrayDeque<Runnable> due = new ArrayDeque<>();
+    private final Map<Long, Runnable> slowUploads = new TreeMap<>();
     private LogSettings settings = new LogSettings(5_000, "store");
     private boolean isStoreDown;
+    private long uploadMs;
     private long nowMs = 1_000_000;
     private int starts;
     private int backups;
@@ -180,6 +183,19 @@ class LogRunnerTest {
     }
 
     @Test
+    void theUploadOfALongIntervalMayTakeAsLongAsThat() {
+        settings = new LogSettings(600_000, "store");
+        pass(1_000);
+        uploadMs = 200_000;
+        write(A, "x");
+        pass(850_000);
+
+        assertThat(uploaded).containsExactly("x");
+        assertThat(manifests.getLast().files()).hasSize(1);
+        assertThat(log().trouble().failures()).isZero();
+    }
+
+    @Test
     void anotherStoreGetsABaseOfItsOwn() {
         manifests.clear();
         settings = new LogSettings(5_000, "other");
@@ -269,6 +285,7 @@ class LogRunnerTest {
             var policy = new LogInput.Policy(settings, Long.MAX_VALUE, 20 * VALUE_BYTES, 1_000);
             running.forEach((node, process) -> process.step(new LogInput.Observed(
                     cluster.state, node.equals(A), new TreeSet<>(running.keySet()), nowMs, policy)));
+            Optional.ofNullable(slowUploads.remove(nowMs)).ifPresent(due::add);
             while (!due.isEmpty()) {
                 due.remove().run();
             }
@@ -319,6 +336,7 @@ class LogRunnerTest {
                 }
                 case LogEffect.Keep(long batch, var objects) -> kept.put(batch, objects);
                 case LogEffect.Discard(var batches) -> batches.forEach(kept::remove);
+                case LogEffect.Upload slow when uploadMs > 0 -> slowUploads.put(nowMs + uploadMs, () -> step(run(slow)));
                 case LogEffect.Task task -> due.add(() -> step(run(task)));
                 case LogEffect.Dropped _, LogEffect.Abandon _ -> {}
             }
