@@ -43,6 +43,7 @@ public final class LogShell {
     private static final int TICK_MS = 100;
 
     private static final int OFF_TICK_MS = 1_000;
+    private static final int TICKS_PER_SIZE = 100;
     private static final int STOP_MS = 1_000;
     private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
@@ -62,6 +63,8 @@ public final class LogShell {
     private @Nullable Running running;
     private ChangeLog seen = ChangeLog.NONE;
     private long arrivingBytes;
+    private long storedBytes;
+    private long ticks;
     private boolean isNotified;
     private boolean hasEnded;
 
@@ -88,6 +91,9 @@ public final class LogShell {
     private void onTick() {
         if (hasEnded) {
             return;
+        }
+        if (seen.settings().isOn() && ticks++ % TICKS_PER_SIZE == 0) {
+            storedBytes = work.storage().get().metrics().tableBytes();
         }
         observe();
         if (running != null) {
@@ -134,7 +140,7 @@ public final class LogShell {
                 view.role() == Role.LEADER,
                 JobShell.alive(work.node()),
                 work.node().clusterMs(),
-                new LogInput.Policy(own.settings(), own.keepMs(), limitBytes, bufferBytes)));
+                new LogInput.Policy(own.settings(), own.keepMs(), limitBytes, bufferBytes, storedBytes)));
         reports.onStatus(status(), id);
     }
 

@@ -233,7 +233,7 @@ public final class PointRun {
     }
 
     LogInput.Policy policy() {
-        return new LogInput.Policy(settings, keepMs, backlogBytes, bufferBytes);
+        return new LogInput.Policy(settings, keepMs, backlogBytes, bufferBytes, 0);
     }
 
     boolean refusesBatch(Node node) {

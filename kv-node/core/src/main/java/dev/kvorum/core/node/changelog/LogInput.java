@@ -30,8 +30,9 @@ public sealed interface LogInput {
      * @param keepMs older points need not be kept; {@link Long#MAX_VALUE} to keep them as long as their backups
      * @param backlogBytes the node drops its records when they take more
      * @param bufferBytes how much each lane may gather in memory
+     * @param storedBytes about the size of the node's objects on its disk; 0 if that is not known
      */
-    record Policy(@Nullable LogSettings settings, long keepMs, long backlogBytes, int bufferBytes) {}
+    record Policy(@Nullable LogSettings settings, long keepMs, long backlogBytes, int bufferBytes, long storedBytes) {}
 
     record FromLane(LogNews news) implements LogInput {}
 

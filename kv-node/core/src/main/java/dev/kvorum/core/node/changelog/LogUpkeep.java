@@ -1,6 +1,7 @@
 package dev.kvorum.core.node.changelog;
 
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
@@ -56,9 +57,19 @@ final class LogUpkeep {
         if (newest == null || jobs.needsFull()) {
             return log.bases().isSound();
         }
-        long dataBytes = jobs.lastCompleted().map(job -> job.tally().bytes()).orElse(0L);
-        return log.bases().bytesSince() > Math.max(desk.config.backupAfterBytes(), dataBytes / 4)
+        long loggedBytes = log.bases().bytesSince();
+        return (loggedBytes > desk.config.backupAfterBytes() && loggedBytes > dataBytes(jobs) / 4)
                 || log.sequence() - newest.from() >= desk.config.backupAfterPoints();
+    }
+
+    /** A job knows only the size of its own files, and those of an increment are few. So this node's share counts. */
+    private long dataBytes(Jobs jobs) {
+        AuthorityState state = desk.seen().state();
+        long held = state.rows().stream()
+                .filter(row -> row.replicas().contains(desk.self))
+                .count();
+        long byShare = held == 0 ? 0 : desk.seen().policy().storedBytes() * state.shards().size() / held;
+        return Math.max(byShare, jobs.lastCompleted().map(job -> job.tally().bytes()).orElse(0L));
     }
 
     private long pauseMs() {

@@ -57,6 +57,8 @@ class LogRunnerTest {
     private LogSettings settings = new LogSettings(5_000, "store");
     private boolean isStoreDown;
     private long uploadMs;
+    private long fileBytes = 1;
+    private long storedBytes;
     private long nowMs = 1_000_000;
     private int starts;
     private int backups;
@@ -196,6 +198,17 @@ class LogRunnerTest {
     }
 
     @Test
+    void aBackupIsAskedForOnlyWhenTheLogExceedsAQuarterOfAllData() {
+        storedBytes = 20L << 30;
+        fileBytes = 2L << 30;
+        for (int expected : List.of(1, 1, 2)) {
+            write(A, "x");
+            pass(6_000);
+            assertThat(backups).isEqualTo(expected);
+        }
+    }
+
+    @Test
     void anotherStoreGetsABaseOfItsOwn() {
         manifests.clear();
         settings = new LogSettings(5_000, "other");
@@ -282,7 +295,7 @@ class LogRunnerTest {
 
     private void pass(long ms) {
         for (long endMs = nowMs + ms; nowMs < endMs; nowMs += 50) {
-            var policy = new LogInput.Policy(settings, Long.MAX_VALUE, 20 * VALUE_BYTES, 1_000);
+            var policy = new LogInput.Policy(settings, Long.MAX_VALUE, 20 * VALUE_BYTES, 1_000, storedBytes);
             running.forEach((node, process) -> process.step(new LogInput.Observed(
                     cluster.state, node.equals(A), new TreeSet<>(running.keySet()), nowMs, policy)));
             Optional.ofNullable(slowUploads.remove(nowMs)).ifPresent(due::add);
@@ -356,7 +369,7 @@ class LogRunnerTest {
                 upload.batches().stream()
                         .flatMap(batch -> Objects.requireNonNull(kept.get(batch)).keySet().stream())
                         .forEach(key -> uploaded.add(new String(key.bytes(), StandardCharsets.UTF_8)));
-                var file = new LogFile(task.task(), new StoredFile(SlotRange.ALL, 1, "0".repeat(64)), "");
+                var file = new LogFile(task.task(), new StoredFile(SlotRange.ALL, fileBytes, "0".repeat(64)), "");
                 return new LogInput.Uploaded(task.task(), List.of(file));
             }
             return new LogInput.Done(task.task());
