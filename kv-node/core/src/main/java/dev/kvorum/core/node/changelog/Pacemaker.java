@@ -96,7 +96,8 @@ final class Pacemaker {
                 || !log.bases().isSound()
                 || log.completed() != log.open() - 1
                 || log.coverage().broken().stream().anyMatch(desk.seen().alive()::contains)
-                || (!log.coverage().former().isEmpty() && desk.seen().state().history().running() == null)
+                || (!log.coverage().former().isEmpty()
+                        && desk.seen().state().history().running() == null)
                 || (log.bases().newest() != null && log.tail().rangeFromMs() == 0);
         return desk.nowMs() - beganAtMs >= log.settings().intervalMs()
                 || (isUrgent && waitedMs() >= LogConfig.doubled(desk.config.retryMs(), failed));
@@ -117,7 +118,8 @@ final class Pacemaker {
 
     private void watchUploads(Closing closing) {
         int failed = desk.log().trouble().failures();
-        boolean isLate = waitedMs() >= LogConfig.doubled(desk.config.uploadMs(), failed);
+        long limitMs = Math.max(desk.config.uploadMs(), desk.log().settings().intervalMs());
+        boolean isLate = waitedMs() >= LogConfig.doubled(limitMs, failed);
         boolean mayHaveDied = waitedMs() >= desk.config.patienceMs(failed);
         closing.closed().stream()
                 .filter(node -> closing.awaitsUpload(node)
