@@ -50,6 +50,9 @@ public final class MergedLog implements AutoCloseable {
     private static final long MAX_DOWNLOADED_BYTES = 64 << 20;
     private static final int WAIT_MS = 100;
 
+    /** Twice what a {@link Backlog} needs beside the disk's reserve. A smaller log leaves its own size free. */
+    private static final long MAX_MARGIN_BYTES = 256 << 20;
+
     /** A local file. {@code source} is null unless it is a copy of a file of the log. */
     private record Piece(Path file, SlotRange slots, long sizeBytes, LoggedPoint.@Nullable Entry source) {}
 
@@ -61,6 +64,7 @@ public final class MergedLog implements AutoCloseable {
     private final BitSet wantedSlots = new BitSet();
     private final Predicate<Key> wantedKeys;
     private final List<LoggedPoint.Entry> files;
+    private final long marginBytes;
     private final Lock building = new ReentrantLock();
     private final List<Run> runs = new ArrayList<>();
     private final Map<Key, LoggedMark> marks = new HashMap<>();
@@ -76,6 +80,10 @@ public final class MergedLog implements AutoCloseable {
         this.files = point.files().stream()
                 .filter(entry -> isNeeded(entry.file().stored().slots()))
                 .toList();
+        long storedBytes = files.stream()
+                .mapToLong(entry -> entry.file().stored().sizeBytes())
+                .sum();
+        this.marginBytes = Math.min(MAX_MARGIN_BYTES, storedBytes);
     }
 
     /** Marks lie in slot 0, whichever slots they clear. */
@@ -139,7 +147,7 @@ public final class MergedLog implements AutoCloseable {
                 LoggedPoint.Entry entry = files.get(merged + copies.size());
                 StoredFile stored = entry.file().stored();
                 bytes += stored.sizeBytes();
-                copies.add(new Piece(scratch.newFile(bytes), stored.slots(), stored.sizeBytes(), entry));
+                copies.add(new Piece(newFile(bytes), stored.slots(), stored.sizeBytes(), entry));
             }
             copies.stream()
                     .gather(Gatherers.mapConcurrent(LoggedPoint.AT_ONCE, this::download))
@@ -187,7 +195,15 @@ public final class MergedLog implements AutoCloseable {
 
     private Piece keep(Path piece, SlotRange slots) throws IOException {
         long sizeBytes = Files.size(piece);
-        return new Piece(Files.move(piece, scratch.newFile(sizeBytes)), slots, sizeBytes, null);
+        return new Piece(Files.move(piece, newFile(sizeBytes)), slots, sizeBytes, null);
+    }
+
+    /** All nodes of a job merge the same log at once. If they took their reserves, no client could write any more. */
+    private Path newFile(long sizeBytes) throws IOException {
+        if (scratch.spareBytes() - sizeBytes < marginBytes) {
+            throw new IOException("no room for the change log; take backups more often, or enlarge the volume");
+        }
+        return scratch.newFile(sizeBytes);
     }
 
     private static void delete(List<Piece> pieces) throws IOException {

@@ -198,6 +198,22 @@ class ReplayIT {
         }
     }
 
+    @Test
+    void theLocalFilesNeverTakeTheDisksReserve() throws IOException {
+        writeShortLog();
+        long freeBytes = Files.getFileStore(directory).getUsableSpace();
+
+        try (var full = new Replica(directory.resolve("full"), freeBytes + freeBytes / 2)) {
+            var point = point(archive, 3);
+            try (var log =
+                    new MergedLog(point, full.storage.transfers().scratch(), List.of(SlotRange.ALL), _ -> true)) {
+                assertThatThrownBy(() -> log.build(Replica.FREELY))
+                        .hasFieldOrPropertyWithValue("code", Code.NODE_DISK)
+                        .hasMessageContaining("no room for the change log");
+            }
+        }
+    }
+
     /** As many files as lie between two backups at most, all in the slot of one bucket. */
     @Test
     @Tag("long")

@@ -63,7 +63,11 @@ final class Replica implements AutoCloseable {
     private long backups;
 
     Replica(Path directory) throws IOException {
-        StorageConfig config = StorageConfig.of(directory, "n").with(new StorageConfig.Reserve(0, 0));
+        this(directory, 0);
+    }
+
+    Replica(Path directory, long reserveBytes) throws IOException {
+        StorageConfig config = StorageConfig.of(directory, "n").with(new StorageConfig.Reserve(reserveBytes, 0));
         storage = ((Recovery.Fresh) NodeStorage.open(config)).storage();
     }
 
