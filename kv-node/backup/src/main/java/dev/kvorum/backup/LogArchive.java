@@ -1,7 +1,9 @@
 package dev.kvorum.backup;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.backup.log.Base;
 import dev.kvorum.core.backup.log.Events;
 import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.LogPaths;
@@ -93,9 +95,25 @@ public final class LogArchive {
         return new Timeline(names(), hasBackup);
     }
 
-    /** The same from names that were listed earlier. */
-    Timeline timelineOf(List<PointName> names) {
-        return new Timeline(names, backups.get()::contains);
+    /** The way from this backup to a point. Only a failure lists the whole log, to name the last good point. */
+    Timeline.Plan plan(String backup, PointRef point) {
+        List<PointName> names = new ArrayList<>();
+        for (long group : groups().reversed()) {
+            long first = group * LogPaths.GROUP_SIZE;
+            if (first <= point.sequence()) {
+                names.addAll(namesIn(group));
+                if (names.stream()
+                        .map(PointName::base)
+                        .anyMatch(base -> base != null && base.backup().equals(backup) && base.from() >= first)) {
+                    break;
+                }
+            }
+        }
+        try {
+            return new Timeline(names, _ -> true).planOf(backup, point);
+        } catch (BackupFailure missing) {
+            return timeline().planOf(backup, point);
+        }
     }
 
     /** Whether the log has any file besides its manifests. */
@@ -144,10 +162,13 @@ public final class LogArchive {
                 .toList();
     }
 
+    /** The names share their bases, which would otherwise take two thirds of their memory. */
     private List<PointName> namesIn(long group) {
+        Map<Base, Base> bases = new HashMap<>();
         return carrier.store.list(paths.pointsOf(group)).fileSizes().keySet().stream()
                 .flatMap(name -> PointName.parse(name).stream())
                 .filter(name -> name.sequence() / LogPaths.GROUP_SIZE == group)
+                .map(name -> name.base() == null ? name : name.on(bases.computeIfAbsent(name.base(), own -> own)))
                 .toList();
     }
 

@@ -7,8 +7,6 @@ import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.log.LogPaths;
 import dev.kvorum.core.backup.log.Point;
-import dev.kvorum.core.backup.log.PointName;
-import dev.kvorum.core.backup.log.Timeline;
 import dev.kvorum.core.ring.BucketSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -36,7 +34,6 @@ public final class LoggedPoint {
     private final LogArchive log;
     private final Manifest manifest;
     private final long timeMs;
-    private final List<PointName> names;
     private final List<Entry> files = new ArrayList<>();
 
     /** @param pacing hears of each manifest */
@@ -48,10 +45,9 @@ public final class LoggedPoint {
             throw BackupFailure.damaged(
                     ref.manifest(), "a range has no horizon, so the change log cannot be replayed on this backup");
         }
-        names = log.names();
         var meter = new Meter(pacing);
         List<BucketSettings> buckets = base.buckets();
-        Iterator<Point> points = plan(ref.id(), point).manifests().stream()
+        Iterator<Point> points = log.plan(ref.id(), point).manifests().stream()
                 .gather(Gatherers.mapConcurrent(AT_ONCE, name -> naming(name.sequence(), () -> log.read(name))))
                 .iterator();
         while (points.hasNext()) {
@@ -62,15 +58,6 @@ public final class LoggedPoint {
             meter.tell();
         }
         manifest = base.withBuckets(buckets);
-    }
-
-    /** Only a failure needs the list of backups, to name the last good point. */
-    private Timeline.Plan plan(String backup, PointRef point) {
-        try {
-            return new Timeline(names, _ -> true).planOf(backup, point);
-        } catch (BackupFailure missing) {
-            return log.timeline().planOf(backup, point);
-        }
     }
 
     /** That of the base, with the buckets of the point. */
@@ -120,8 +107,9 @@ public final class LoggedPoint {
         }
     }
 
-    BackupFailure withLastGood(long sequence, BackupFailure damage) {
+    /** One at a time, because each lists the whole log. */
+    synchronized BackupFailure withLastGood(long sequence, BackupFailure damage) {
         return new BackupFailure(
-                damage.code(), damage.message() + "; " + log.timelineOf(names).lastGoodBefore(sequence));
+                damage.code(), damage.message() + "; " + log.timeline().lastGoodBefore(sequence));
     }
 }

@@ -119,6 +119,36 @@ class LogArchiveIT {
         assertThat(log.timeline().latest().orElseThrow().manifests()).hasSize(20);
     }
 
+    @Test
+    void theNamesOfOneBaseShareIt() {
+        log.write(point(1, new Base("20270105T080000Z-3f9a", 1)));
+        log.write(point(2, new Base("20270105T080000Z-3f9a", 1)));
+
+        List<PointName> names = log.names();
+
+        assertThat(names.getFirst().base()).isSameAs(names.getLast().base());
+    }
+
+    @Test
+    void theWayToAPointListsOnlyTheGroupsSinceItsBase() throws IOException {
+        var base = new Base("20270105T080000Z-3f9a", 1_998);
+        log.write(point(1_998, null));
+        log.write(point(1_999, null));
+        log.write(point(2_000, base));
+        for (int group : List.of(0, 3)) {
+            Path unlistable = store.resolve(PATHS.pointsOf(group));
+            Files.createDirectories(Objects.requireNonNull(unlistable.getParent()));
+            Files.createFile(unlistable);
+        }
+
+        assertThat(log.plan(base.backup(), name(2_000, base).ref()).manifests()).hasSize(3);
+        assertThatThrownBy(log::names).hasFieldOrPropertyWithValue("code", Code.STORE_UNAVAILABLE);
+    }
+
+    private static Point point(long sequence, @Nullable Base base) {
+        return new Point(name(sequence, base), List.of(), List.of(), List.of(), Feature.CHANGE_LOG.level());
+    }
+
     private static PointName name(long sequence, @Nullable Base base) {
         return new PointName(sequence, sequence * 1_000, base, PointName.Link.CONTINUES, false, 0);
     }

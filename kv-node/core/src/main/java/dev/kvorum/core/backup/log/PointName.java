@@ -58,6 +58,10 @@ public record PointName(
         }
     }
 
+    public PointName on(Base other) {
+        return new PointName(sequence, timeMs, other, link, hasFlush, deletions);
+    }
+
     public PointRef ref() {
         return new PointRef(sequence, timeMs);
     }

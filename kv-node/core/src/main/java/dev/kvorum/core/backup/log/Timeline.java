@@ -58,8 +58,8 @@ public final class Timeline {
 
     private final List<PointName> names;
 
-    /** The base of each point that can be restored, by sequence number. */
-    private final TreeMap<Long, Base> bases = new TreeMap<>();
+    /** The base on which the points from a sequence number on can be restored, if any. Only changes have entries. */
+    private final TreeMap<Long, Optional<Base>> bases = new TreeMap<>();
 
     /** For each point that a missing manifest keeps from being restored, that manifest's sequence number. */
     private final TreeMap<Long, Long> cutOff = new TreeMap<>();
@@ -115,9 +115,12 @@ public final class Timeline {
             }
             boolean isListed = hasBackup.test(own.backup());
             usable = isListed && own.from() >= unbrokenFrom ? own : usable;
+            if (!Objects.equals(usable, baseOf(name))) {
+                bases.put(name.sequence(), Optional.ofNullable(usable));
+            }
             if (usable != null) {
                 boolean hasPaused = unusable == null && name.link() != PointName.Link.CONTINUES;
-                add(name, usable, hasPaused ? Reason.NO_POINTS : unusable);
+                add(name, hasPaused ? Reason.NO_POINTS : unusable);
                 unusable = null;
             } else if (isListed) {
                 cutOff.put(name.sequence(), unbrokenFrom - 1);
@@ -129,8 +132,7 @@ public final class Timeline {
     }
 
     /** @param reason null if the point continues the last range */
-    private void add(PointName name, Base base, @Nullable Reason reason) {
-        bases.put(name.sequence(), base);
+    private void add(PointName name, @Nullable Reason reason) {
         Range range = reason == null ? ranges.removeLast() : new Range(name, name, reason);
         ranges.add(new Range(range.first, name, range.before));
     }
@@ -225,7 +227,7 @@ public final class Timeline {
 
     /** The last point that can be restored without the manifest of this number, or its files. */
     public Optional<PointName> lastBefore(long sequence) {
-        return last(name -> isRestorable(name) && name.sequence() < sequence);
+        return last(name -> name.sequence() < sequence && isRestorable(name));
     }
 
     /** The end of a message about a manifest that cannot be used. */
@@ -239,7 +241,7 @@ public final class Timeline {
     public long firstNeeded(long sinceMs) {
         return names.stream()
                 .filter(name -> name.timeMs() >= sinceMs)
-                .map(name -> cutOff.containsKey(name.sequence()) ? name.base() : bases.get(name.sequence()))
+                .map(name -> cutOff.containsKey(name.sequence()) ? name.base() : baseOf(name))
                 .filter(Objects::nonNull)
                 .mapToLong(Base::from)
                 .min()
@@ -247,7 +249,12 @@ public final class Timeline {
     }
 
     private boolean isRestorable(PointName name) {
-        return bases.containsKey(name.sequence());
+        return baseOf(name) != null;
+    }
+
+    private @Nullable Base baseOf(PointName name) {
+        var since = bases.floorEntry(name.sequence());
+        return name.base() == null || since == null ? null : since.getValue().orElse(null);
     }
 
     private Optional<PointName> last(Predicate<PointName> wanted) {
@@ -255,7 +262,7 @@ public final class Timeline {
     }
 
     private Plan planOf(PointName point) {
-        Base base = Objects.requireNonNull(bases.get(point.sequence()));
+        Base base = Objects.requireNonNull(baseOf(point));
         return new Plan(base, between(base.from(), point.sequence()));
     }
 
