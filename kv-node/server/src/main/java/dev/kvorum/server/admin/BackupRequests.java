@@ -1,5 +1,6 @@
 package dev.kvorum.server.admin;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.ChangeJobs;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The admin requests about backups and their jobs. Those that show the store or delete a backup wait for it. */
 record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Keyring keyring, BackupView store) {
@@ -72,12 +74,12 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
                         .map(after -> shown(find(after, id))));
     }
 
-    void jobs(HttpServerRequest request) {
-        Answers.json(request, JobJson.of(state().jobs(), store.survey(), node.clusterMs()));
+    void jobs(HttpServerRequest request, @Nullable User caller) {
+        Answers.json(request, JobJson.of(state().jobs(), store.survey(), node.clusterMs(), caller));
     }
 
-    void job(HttpServerRequest request, String id) {
-        RingRequests.answer(request, knowing(id).map(this::shown));
+    void job(HttpServerRequest request, String id, @Nullable User caller) {
+        RingRequests.answer(request, knowing(id).map(job -> JobJson.of(job, node.clusterMs(), caller)));
     }
 
     void list(HttpServerRequest request) {
@@ -159,8 +161,9 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
                 .orElseThrow(() -> new Refused(Problem.of(404, "job_unknown", "there is no job " + id)));
     }
 
+    /** For a backup, or for a caller with the role Full. */
     private byte[] shown(Job job) {
-        return JobJson.of(job, node.clusterMs());
+        return JobJson.of(job, node.clusterMs(), null);
     }
 
     private Future<Shelf> shelf() {

@@ -11,7 +11,9 @@ import static io.vertx.core.http.HttpMethod.POST;
 import static io.vertx.core.http.HttpMethod.PUT;
 
 import dev.kvorum.server.web.OpenApi;
+import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /** The table of the admin API: method, path, who may call it, and handler. A GET route answers HEAD too. */
 final class Routes {
@@ -61,13 +63,17 @@ final class Routes {
             route(POST, "/admin/v1/backups/{id}/rehearsals", FULL, Route::text, to -> to.backups()::rehearse),
             route(GET, "/admin/v1/points", VIEW, to -> to.backups()::points),
             route(POST, "/admin/v1/restores", FULL, to -> to.backups()::restore),
-            route(GET, "/admin/v1/restores/{id}", VIEW, Route::text, to -> to.backups()::job),
-            route(GET, "/admin/v1/jobs", VIEW, to -> to.backups()::jobs),
-            route(GET, "/admin/v1/jobs/{id}", VIEW, Route::text, to -> to.backups()::job),
+            route(GET, "/admin/v1/restores/{id}", VIEW, Route::text, Routes::job),
+            route(GET, "/admin/v1/jobs", VIEW, to -> request -> to.backups().jobs(request, to.caller())),
+            route(GET, "/admin/v1/jobs/{id}", VIEW, Route::text, Routes::job),
             route(DELETE, "/admin/v1/jobs/{id}", FULL, Route::text, to -> to.backups()::cancel),
             route(GET, "/admin/v1/users", VIEW, to -> to.users()::list),
             route(PUT, "/admin/v1/users/{name}", FULL, Route::text, to -> to.users()::put),
             route(DELETE, "/admin/v1/users/{name}", FULL, Route::text, to -> to.users()::delete));
 
     private Routes() {}
+
+    private static BiConsumer<HttpServerRequest, String> job(Route.Handlers to) {
+        return (request, id) -> to.backups().job(request, id, to.caller());
+    }
 }

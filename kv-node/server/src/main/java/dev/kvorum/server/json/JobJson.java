@@ -1,5 +1,7 @@
 package dev.kvorum.server.json;
 
+import dev.kvorum.core.access.AdminRole;
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Heading;
@@ -81,13 +83,14 @@ public final class JobJson {
         return fields.has(name) ? fields.text(name) : absent;
     }
 
-    public static byte[] of(Jobs jobs, Survey survey, long clusterMs) {
+    /** @param caller null for the holder of the admin token */
+    public static byte[] of(Jobs jobs, Survey survey, long clusterMs, @Nullable User caller) {
         JsonText json = new JsonText().beginObject().name("jobs").beginArray();
-        jobs.all().forEach(job -> write(job, clusterMs, json));
+        jobs.all().forEach(job -> write(job, clusterMs, caller, json));
         json.endArray();
-        write(jobs.lastCompleted().orElse(null), clusterMs, json.name("lastCompleted"));
-        write(jobs.lastRehearsal().orElse(null), clusterMs, json.name("lastRehearsal"));
-        write(jobs.lastRehearsed().orElse(null), clusterMs, json.name("lastRehearsed"));
+        write(jobs.lastCompleted().orElse(null), clusterMs, caller, json.name("lastCompleted"));
+        write(jobs.lastRehearsal().orElse(null), clusterMs, caller, json.name("lastRehearsal"));
+        write(jobs.lastRehearsed().orElse(null), clusterMs, caller, json.name("lastRehearsed"));
         if (survey.others() != null) {
             json.name("otherClusters").beginArray();
             survey.others().forEach(each -> write(each, json));
@@ -99,8 +102,8 @@ public final class JobJson {
         return json.endObject().toBytes();
     }
 
-    public static byte[] of(Job job, long clusterMs) {
-        return write(job, clusterMs, new JsonText()).toBytes();
+    public static byte[] of(Job job, long clusterMs, @Nullable User caller) {
+        return write(job, clusterMs, caller, new JsonText()).toBytes();
     }
 
     public static byte[] of(Catalogue catalogue) {
@@ -123,7 +126,7 @@ public final class JobJson {
         return write(backup, new JsonText()).toBytes();
     }
 
-    private static JsonText write(@Nullable Job job, long clusterMs, JsonText json) {
+    private static JsonText write(@Nullable Job job, long clusterMs, @Nullable User caller, JsonText json) {
         if (job == null) {
             return json.raw("null");
         }
@@ -143,11 +146,19 @@ public final class JobJson {
         json.field("keys", tally.keys()).field("bytes", tally.bytes());
         json.name("secondsLeft").raw(atLeast(0, job.secondsLeft(clusterMs).orElse(-1)));
         boolean isCompleted = job.phase() == Phase.COMPLETED;
-        if (isCompleted && !job.setback().isNone()) {
-            json.field("note", job.setback().message());
+        Setback setback = setbackFor(caller, job);
+        if (isCompleted && !setback.isNone()) {
+            json.field("note", setback.message());
         }
-        return write(isCompleted ? Setback.NONE : job.setback(), json.name("cause"))
-                .endObject();
+        return write(isCompleted ? Setback.NONE : setback, json.name("cause")).endObject();
+    }
+
+    /** The result of a restore names keys, to which the role View gives no access. Quotes within them are escaped. */
+    private static Setback setbackFor(@Nullable User caller, Job job) {
+        Setback whole = job.setback();
+        return job.kind() != Kind.RESTORE || caller == null || caller.rights().admin().includes(AdminRole.FULL)
+                ? whole
+                : new Setback(whole.code(), whole.message().replaceAll("(?<= )'[^']*'?(\\.{3})?", "(hidden)"));
     }
 
     private static JsonText write(Setback why, JsonText json) {

@@ -15,6 +15,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -104,6 +105,35 @@ class UndoIT {
         assertThat(unfit.getString("phase")).isEqualTo("partial");
         assertThat(unfit.getJsonObject("cause").getString("message"))
                 .contains("1 keys do not fit", "'queue' in database 3 (", "(the bucket has no scripts)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"View", "Full"})
+    void onlyAFullAdministratorSeesTheNamesInAResult(String role) throws Exception {
+        String bucket = "of-" + role.toLowerCase(Locale.ROOT);
+        declare(bucket, "'redis':true");
+        ask(bucket, "SET session:secret 1;SELECT 3;SET session:unfit 1");
+        String backup = backUp();
+        ask(bucket, "SET session:secret 2");
+        String kept = restore(backup, bucket, "'existing':'keep'").getString("id");
+        String unfit = site.admin
+                .job("POST", "restores", json("'bucket':'" + bucket + "','into':'led'"))
+                .getString("id");
+        String password = "the-long-password-of-the-role-" + role;
+        String user = json("'defaultBucket':'led','password':'" + password + "','admin':'" + role + "'");
+        site.admin.ask(0, "PUT", "users/" + bucket, user);
+
+        for (String path : List.of("jobs", "jobs/" + kept, "restores/" + unfit)) {
+            var request = HttpRequest.newBuilder(URI.create("http://" + site.nodes.host(0) + ":9600/admin/v1/" + path))
+                    .header("Authorization", "Bearer " + password);
+            try (HttpClient client =
+                    HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+                String shown = client.send(request.build(), HttpResponse.BodyHandlers.ofString())
+                        .body();
+                assertThat(shown).contains("for example");
+                assertThat(shown.contains("session:")).as(shown).isEqualTo(role.equals("Full"));
+            }
+        }
     }
 
     @Test
