@@ -2525,9 +2525,9 @@ spec:
                           \ True, it is refreshed once a minute."
                         maxLength: 40
                         type: "string"
-                      restorableFrom:
+                      unbrokenSince:
                         description: "The start of the unbroken range of recovery\
-                          \ points that ends at newestPoint."
+                          \ points, even if it has expired."
                         maxLength: 40
                         type: "string"
                     type: "object"

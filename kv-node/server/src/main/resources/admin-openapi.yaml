@@ -613,7 +613,7 @@ components:
         intervalMs: {type: integer, format: int64}
         newestPoint: {type: string, description: The time of the newest recovery point; absent without one.}
         newestPointAgeMs: {type: integer, format: int64}
-        restorableFrom: {type: string, description: The first point since the last gap or pause.}
+        unbrokenSince: {type: string, description: The first point since the last gap or pause. Retention may have deleted it.}
         gaps: {type: integer, format: int64}
         problem: {type: object, description: The `code` and `message` of what keeps the log from making points.}
         settled: {type: boolean, description: Whether one node can stop without the risk of a gap.}

@@ -39,12 +39,12 @@ const nameOf = ({name}) =>
 const phase = ({phase}) => badge(phase, TONES[phase]);
 
 /** The age is the node's, because the browser's clock may be off by more than an interval. */
-function pointTile({state = 'off', intervalMs, newestPoint, newestPointAgeMs, restorableFrom} = {}) {
+function pointTile({state = 'off', intervalMs, newestPoint, newestPointAgeMs, unbrokenSince} = {}) {
   const title = 'Newest recovery point';
   if (state === 'off') return tile(title, 'Off', 'spec.backup.continuous switches it on');
   const isOverdue = newestPointAgeMs > Math.max(OVERDUE_MS, 3 * intervalMs);
   const [note, tone] = LOG_STATES[state]
-    ?? (isOverdue ? ['overdue', 'bad'] : [html('span', 'restorable from ', when(restorableFrom)), 'good']);
+    ?? (isOverdue ? ['overdue', 'bad'] : [html('span', 'unbroken since ', when(unbrokenSince)), 'good']);
   const age = newestPoint && html('time', {title: newestPoint}, `${duration(Math.max(0, newestPointAgeMs) / 1000)} ago`);
   return tile(title, age ?? 'None', note, tone);
 }

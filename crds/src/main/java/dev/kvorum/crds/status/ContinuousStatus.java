@@ -13,10 +13,10 @@ public record ContinuousStatus(
         @Nullable
         String newestPoint,
 
-        @JsonPropertyDescription("The start of the unbroken range of recovery points that ends at newestPoint.")
+        @JsonPropertyDescription("The start of the unbroken range of recovery points, even if it has expired.")
         @Size(max = 40)
         @Nullable
-        String restorableFrom,
+        String unbrokenSince,
 
         @JsonPropertyDescription("How many gaps the change log has had.") @Nullable
         Long gaps) {}

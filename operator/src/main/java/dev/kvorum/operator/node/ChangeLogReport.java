@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param state {@code starting}, {@code archiving}, {@code blocked}, {@code gap} or {@code off}
  * @param newestPoint the newest point that can be restored; null without one
  * @param newestPointAgeMs by the nodes' clock, so that the operator's own does not matter
- * @param restorableFrom the start of the present unbroken range of points
+ * @param unbrokenSince the first point since the last gap or pause, which retention may have deleted
  * @param settled whether one node may stop without risking a gap
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
@@ -19,7 +19,7 @@ public record ChangeLogReport(
         long intervalMs,
         @Nullable String newestPoint,
         @Nullable Long newestPointAgeMs,
-        @Nullable String restorableFrom,
+        @Nullable String unbrokenSince,
         long gaps,
         LoadReport.@Nullable Cause problem,
         boolean settled) {

@@ -99,7 +99,7 @@ class ArchivingTest {
         }
         assertThat(writes).isBetween(10, 14);
         ground.assertCondition(
-                ARCHIVING, "PointsCurrent", "since " + ground.continuous().restorableFrom());
+                ARCHIVING, "PointsCurrent", "since " + ground.continuous().unbrokenSince());
     }
 
     @ParameterizedTest
@@ -123,7 +123,7 @@ class ArchivingTest {
         assertThat(events("Warning")).containsExactly(reason);
 
         log.archive();
-        ground.runUntilIdle().assertCondition(ARCHIVING, "PointsCurrent", "any time since");
+        ground.runUntilIdle().assertCondition(ARCHIVING, "PointsCurrent", "unbroken since");
     }
 
     @ParameterizedTest
@@ -133,8 +133,16 @@ class ArchivingTest {
         archive("interval: " + interval + "s");
         log.halt("archiving", null);
 
-        ground.runAfter(Duration.ofSeconds(fine)).assertCondition(ARCHIVING, "PointsCurrent", "any time");
+        ground.runAfter(Duration.ofSeconds(fine)).assertCondition(ARCHIVING, "PointsCurrent", "unbroken since");
         ground.runAfter(Duration.ofSeconds(more)).assertCondition(ARCHIVING, "PointOld", "newest known");
+    }
+
+    @Test
+    void theConditionPromisesNoTimeThatRetentionHasDeleted() {
+        archive("keep: 1h");
+
+        ground.runAfter(Duration.ofHours(3)).assertCondition(ARCHIVING, "PointsCurrent", "kvorum backup points");
+        assertThat(ground.condition(ARCHIVING).message()).doesNotContain("can be restored to");
     }
 
     @Test
@@ -142,7 +150,7 @@ class ArchivingTest {
         archive("");
         ground.nodes.loseLeaders();
 
-        ground.runAfter(Duration.ofSeconds(20)).assertCondition(ARCHIVING, "PointsCurrent", "any time");
+        ground.runAfter(Duration.ofSeconds(20)).assertCondition(ARCHIVING, "PointsCurrent", "unbroken since");
         ground.runAfter(Duration.ofMinutes(2))
                 .assertCondition(
                         ARCHIVING,
@@ -153,14 +161,14 @@ class ArchivingTest {
     @Test
     void aGapAndItsEndHaveEvents() {
         archive("");
-        String from = ground.continuous().restorableFrom();
+        String from = ground.continuous().unbrokenSince();
         log.halt("gap", "store_unavailable");
         ground.runUntilIdle().assertCondition(ARCHIVING, "ChangeLogGap", "it says store_unavailable");
-        assertThat(ground.continuous().restorableFrom()).isNull();
+        assertThat(ground.continuous().unbrokenSince()).isNull();
 
         log.archive();
         ground.runAfter(Duration.ofMinutes(10)).assertCondition(ARCHIVING, "GapClosed", "kvorum backup points");
-        assertThat(ground.continuous().restorableFrom()).isGreaterThan(from);
+        assertThat(ground.continuous().unbrokenSince()).isGreaterThan(from);
         assertThat(events("Warning")).containsExactly("ChangeLogGap");
         assertThat(events("Normal")).endsWith("GapClosed");
     }

@@ -103,7 +103,7 @@ final class NodeDocuments {
             json.field("newestPointAgeMs", status.pointAgeMs());
         }
         if (tail.rangeFromMs() != 0) {
-            json.field("restorableFrom", Times.format(Instant.ofEpochMilli(tail.rangeFromMs())));
+            json.field("unbrokenSince", Times.format(Instant.ofEpochMilli(tail.rangeFromMs())));
         }
         json.field("gaps", status.log().trouble().gaps());
         Setback problem = status.problem();

@@ -74,7 +74,7 @@ class ChangeLogCostIT {
                         "%d requests, %d failed; points resumed %d ms after the store: %s%n",
                         answered.sum(),
                         failures.size(),
-                        Duration.between(back, Instant.parse(after.getString("restorableFrom")))
+                        Duration.between(back, Instant.parse(after.getString("unbrokenSince")))
                                 .toMillis(),
                         after);
                 assertThat(after.getMap()).containsEntry("state", "archiving").containsEntry("gaps", 1);

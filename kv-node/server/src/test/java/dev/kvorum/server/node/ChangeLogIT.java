@@ -73,7 +73,7 @@ class ChangeLogIT {
         JsonObject status = log.awaitPoint();
 
         assertThat(status.getMap()).containsEntry("intervalMs", 1_000).doesNotContainKey("problem");
-        assertThat(status.getString("restorableFrom")).isLessThan(status.getString("newestPoint"));
+        assertThat(status.getString("unbrokenSince")).isLessThan(status.getString("newestPoint"));
         assertThat(log.names().getFirst().link()).isEqualTo(PointName.Link.BEGINS);
         assertThat(log.pieces()).isNotEmpty();
         assertThat(site.files()).noneMatch(file -> text(file).contains(keys.getFirst()));

@@ -65,7 +65,7 @@ public final class Archiving {
     public ContinuousStatus status() {
         return report.map(log -> new ContinuousStatus(
                         log.newestPoint() == null ? former.newestPoint() : log.newestPoint(),
-                        log.restorableFrom(),
+                        log.unbrokenSince(),
                         log.gaps()))
                 .filter(next -> !remark.reason().isArchiving() || !isNearFormer(next))
                 .orElse(former);
@@ -78,7 +78,7 @@ public final class Archiving {
 
     private boolean isNearFormer(ContinuousStatus next) {
         return isNear(former.newestPoint(), next.newestPoint())
-                && Objects.equals(former.restorableFrom(), next.restorableFrom())
+                && Objects.equals(former.unbrokenSince(), next.unbrokenSince())
                 && Objects.equals(former.gaps(), next.gaps());
     }
 
@@ -186,18 +186,17 @@ public final class Archiving {
         return log.newestPointAgeMs() != null && log.newestPointAgeMs() <= log.intervalMs() + BLOCKED_GRACE_MS;
     }
 
-    /** A gap is mentioned for as long as the restorable range begins at its end. */
+    /** A gap is mentioned for as long as the unbroken range begins at its end. Only the store knows what is kept. */
     private Remark healthy(ChangeLogReport log) {
-        String range = "the cluster can be restored to any time since " + log.restorableFrom();
+        String range = "the change log is unbroken since " + log.unbrokenSince()
+                + "; kvorum backup points shows which times can be restored";
         boolean followsGap = formerRemark()
                 .filter(last -> last.reason() == Reason.CHANGE_LOG_GAP
                         || (last.reason() == Reason.GAP_CLOSED
-                                && Objects.equals(former.restorableFrom(), log.restorableFrom())))
+                                && Objects.equals(former.unbrokenSince(), log.unbrokenSince())))
                 .isPresent();
         return followsGap
-                ? new Remark(
-                        Reason.GAP_CLOSED,
-                        "the gap has ended, and " + range + "; kvorum backup points shows the earlier ranges")
+                ? new Remark(Reason.GAP_CLOSED, "the gap has ended, and " + range)
                 : new Remark(Reason.POINTS_CURRENT, range);
     }
 
