@@ -35,7 +35,13 @@ class LogArchiveIT {
 
     private static final LogPaths PATHS = new LogPaths("a/b");
     private static final Point SAMPLE = new Point(
-            new PointName(1_234, 1_799_139_600_123L, new Base("20270105T080000Z-3f9a", 520), PointName.Link.CONTINUES, true, 17),
+            new PointName(
+                    1_234,
+                    1_799_139_600_123L,
+                    new Base("20270105T080000Z-3f9a", 520),
+                    PointName.Link.CONTINUES,
+                    true,
+                    17),
             List.of(new LogFile(-2, new StoredFile(new SlotRange(3, 9_000), 4_321, "ab".repeat(32)), "0123abcd")),
             List.of(new Deletions(1, 0), new Deletions(0, 17)),
             Replica.BUCKETS,
@@ -101,7 +107,8 @@ class LogArchiveIT {
                     ? new Base(first.id(), 980)
                     : sequence < 1_015 ? new Base(second.id(), 990) : new Base(third.id(), 1_010);
             for (String file : List.of(PATHS.manifest(name(sequence, base)), PATHS.file(sequence, 7))) {
-                Files.createDirectories(Objects.requireNonNull(store.resolve(file).getParent()));
+                Files.createDirectories(
+                        Objects.requireNonNull(store.resolve(file).getParent()));
                 Files.createFile(store.resolve(file));
             }
         }
@@ -117,6 +124,36 @@ class LogArchiveIT {
         assertThat(Directories.files(store.resolve(PATHS.root()))).hasSize(40);
         assertThat(store.resolve(PATHS.root()).toFile().list()).containsExactly("000000001");
         assertThat(log.timeline().latest().orElseThrow().manifests()).hasSize(20);
+    }
+
+    @Test
+    void theNamesOfOneBaseShareIt() {
+        log.write(point(1, new Base("20270105T080000Z-3f9a", 1)));
+        log.write(point(2, new Base("20270105T080000Z-3f9a", 1)));
+
+        List<PointName> names = log.names();
+
+        assertThat(names.getFirst().base()).isSameAs(names.getLast().base());
+    }
+
+    @Test
+    void theWayToAPointListsOnlyTheGroupsSinceItsBase() throws IOException {
+        var base = new Base("20270105T080000Z-3f9a", 1_998);
+        log.write(point(1_998, null));
+        log.write(point(1_999, null));
+        log.write(point(2_000, base));
+        for (int group : List.of(0, 3)) {
+            Path unlistable = store.resolve(PATHS.pointsOf(group));
+            Files.createDirectories(Objects.requireNonNull(unlistable.getParent()));
+            Files.createFile(unlistable);
+        }
+
+        assertThat(log.plan(base.backup(), name(2_000, base).ref()).manifests()).hasSize(3);
+        assertThatThrownBy(log::names).hasFieldOrPropertyWithValue("code", Code.STORE_UNAVAILABLE);
+    }
+
+    private static Point point(long sequence, @Nullable Base base) {
+        return new Point(name(sequence, base), List.of(), List.of(), List.of(), Feature.CHANGE_LOG.level());
     }
 
     private static PointName name(long sequence, @Nullable Base base) {

@@ -63,7 +63,11 @@ final class Replica implements AutoCloseable {
     private long backups;
 
     Replica(Path directory) throws IOException {
-        StorageConfig config = StorageConfig.of(directory, "n").with(new StorageConfig.Reserve(0, 0));
+        this(directory, 0);
+    }
+
+    Replica(Path directory, long reserveBytes) throws IOException {
+        StorageConfig config = StorageConfig.of(directory, "n").with(new StorageConfig.Reserve(reserveBytes, 0));
         storage = ((Recovery.Fresh) NodeStorage.open(config)).storage();
     }
 
@@ -151,8 +155,13 @@ final class Replica implements AutoCloseable {
             for (SlotRange slots : ranges) {
                 try (SlotExport export = storage.transfers().export(slots)) {
                     StoredRange earlier = finished.furthest(slots).orElse(null);
-                    Chain.Written written =
-                            chain.write(heading.ref(), slots, export, new CutResult.Taken(CutOrder.Extent.WHOLE, 0, ClearMarks.NONE), earlier, FREELY);
+                    Chain.Written written = chain.write(
+                            heading.ref(),
+                            slots,
+                            export,
+                            new CutResult.Taken(CutOrder.Extent.WHOLE, 0, ClearMarks.NONE),
+                            earlier,
+                            FREELY);
                     attempts.put(slots, written.range().attempt());
                 }
             }

@@ -70,9 +70,10 @@ public record LogStatus(
                 .orElse(Setback.NONE);
     }
 
+    /** The level of a node that has not registered yet is 0. */
     private List<String> oldNodes() {
         return currentNodes().stream()
-                .filter(node -> node.featureLevel() < Feature.CHANGE_LOG.level())
+                .filter(node -> node.featureLevel() > 0 && node.featureLevel() < Feature.CHANGE_LOG.level())
                 .map(node -> node.node().name())
                 .sorted()
                 .toList();

@@ -6,6 +6,7 @@ import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
 import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.rules.Cluster;
+import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.StoredFile;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -51,8 +53,12 @@ class LogRunnerTest {
     private final List<Point> manifests = new ArrayList<>();
     private final List<String> uploaded = new ArrayList<>();
     private final ArrayDeque<Runnable> due = new ArrayDeque<>();
+    private final Map<Long, Runnable> slowUploads = new TreeMap<>();
     private LogSettings settings = new LogSettings(5_000, "store");
     private boolean isStoreDown;
+    private long uploadMs;
+    private long fileBytes = 1;
+    private long storedBytes;
     private long nowMs = 1_000_000;
     private int starts;
     private int backups;
@@ -149,6 +155,18 @@ class LogRunnerTest {
     }
 
     @Test
+    void heavyWritesBringThePointsForwardInsteadOfFillingTheBacklog() {
+        for (int key = 0; key < 100; key++) {
+            write(A, "key-" + key);
+            pass(200);
+        }
+        pass(6_000);
+
+        assertThat(uploaded).hasSize(100);
+        assertThat(log().trouble().gaps()).isZero();
+    }
+
+    @Test
     void anOutageIsNamedAndLosesNothingWhileTheBacklogHasRoom() {
         isStoreDown = true;
         write(A, "x");
@@ -176,6 +194,30 @@ class LogRunnerTest {
         pass(10_000);
         assertThat(log().state()).isEqualTo(ChangeLog.State.ARCHIVING);
         assertThat(log().problem()).isEqualTo(Setback.NONE);
+    }
+
+    @Test
+    void theUploadOfALongIntervalMayTakeAsLongAsThat() {
+        settings = new LogSettings(600_000, "store");
+        pass(1_000);
+        uploadMs = 200_000;
+        write(A, "x");
+        pass(850_000);
+
+        assertThat(uploaded).containsExactly("x");
+        assertThat(manifests.getLast().files()).hasSize(1);
+        assertThat(log().trouble().failures()).isZero();
+    }
+
+    @Test
+    void aBackupIsAskedForOnlyWhenTheLogExceedsAQuarterOfAllData() {
+        storedBytes = 20L << 30;
+        fileBytes = 2L << 30;
+        for (int expected : List.of(1, 1, 2)) {
+            write(A, "x");
+            pass(6_000);
+            assertThat(backups).isEqualTo(expected);
+        }
     }
 
     @Test
@@ -209,6 +251,36 @@ class LogRunnerTest {
         assertThat(manifests.getFirst().name().link()).isEqualTo(PointName.Link.BEGINS);
     }
 
+    @Test
+    void aSurvivorThatHasMissedTheWholeLogUsesNoneOfItsNumbers() {
+        ChangeLog lost = log();
+        recoverWith(ChangeLog.NONE);
+
+        assertThat(manifests.getFirst().name().sequence()).isGreaterThan(lost.sequence() + 1_000_000);
+        assertThat(log().open()).isGreaterThan(lost.open() + 1_000_000);
+    }
+
+    @Test
+    void aRecoveryAtTheEndOfABlockLeavesRoomForTheLostGeneration() {
+        long last = (1 << 20) - 1;
+        ChangeLog was = log();
+        recoverWith(new ChangeLog(
+                settings, last, last - 1, last, was.coverage(), was.bases(), null, null, was.tail(), was.trouble()));
+
+        assertThat(manifests.getFirst().name().sequence()).isGreaterThan(last + 1_000_000);
+        assertThat(log().open()).isGreaterThan(last + 1_000_000);
+    }
+
+    private void recoverWith(ChangeLog ofSurvivor) {
+        var draft = new StateDraft(cluster.state);
+        draft.changeLog = ofSurvivor;
+        cluster.state = draft.toState();
+        manifests.clear();
+        apply(new Command.Recover(2, List.of(A)));
+        Cluster.NODES.forEach(this::start);
+        pass(5_000);
+    }
+
     private ChangeLog log() {
         return cluster.state.changeLog();
     }
@@ -235,9 +307,10 @@ class LogRunnerTest {
 
     private void pass(long ms) {
         for (long endMs = nowMs + ms; nowMs < endMs; nowMs += 50) {
-            var policy = new LogInput.Policy(settings, Long.MAX_VALUE, 20 * VALUE_BYTES, 1_000);
+            var policy = new LogInput.Policy(settings, Long.MAX_VALUE, 20 * VALUE_BYTES, 1_000, storedBytes);
             running.forEach((node, process) -> process.step(new LogInput.Observed(
                     cluster.state, node.equals(A), new TreeSet<>(running.keySet()), nowMs, policy)));
+            Optional.ofNullable(slowUploads.remove(nowMs)).ifPresent(due::add);
             while (!due.isEmpty()) {
                 due.remove().run();
             }
@@ -288,6 +361,8 @@ class LogRunnerTest {
                 }
                 case LogEffect.Keep(long batch, var objects) -> kept.put(batch, objects);
                 case LogEffect.Discard(var batches) -> batches.forEach(kept::remove);
+                case LogEffect.Upload slow when uploadMs > 0 ->
+                    slowUploads.put(nowMs + uploadMs, () -> step(run(slow)));
                 case LogEffect.Task task -> due.add(() -> step(run(task)));
                 case LogEffect.Dropped _, LogEffect.Abandon _ -> {}
             }
@@ -307,7 +382,7 @@ class LogRunnerTest {
                 upload.batches().stream()
                         .flatMap(batch -> Objects.requireNonNull(kept.get(batch)).keySet().stream())
                         .forEach(key -> uploaded.add(new String(key.bytes(), StandardCharsets.UTF_8)));
-                var file = new LogFile(task.task(), new StoredFile(SlotRange.ALL, 1, "0".repeat(64)), "");
+                var file = new LogFile(task.task(), new StoredFile(SlotRange.ALL, fileBytes, "0".repeat(64)), "");
                 return new LogInput.Uploaded(task.task(), List.of(file));
             }
             return new LogInput.Done(task.task());
