@@ -109,7 +109,12 @@ public record BootstrapDocument(
             String id = backup.replaceFirst("_.*", "");
             return point == null
                     ? "backup " + backup
+<<<<<<< HEAD
                     : "the recovery point " + point + " (backup " + id + " and its change log)";
+=======
+                    : "the recovery point " + point + " (backup " + backup.replaceFirst("_.*", "")
+                            + " and its change log)";
+>>>>>>> refs/heads/replay
         }
 
         public Origin at(long wallMs) {

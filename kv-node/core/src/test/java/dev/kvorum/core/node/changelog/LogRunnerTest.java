@@ -104,7 +104,8 @@ class LogRunnerTest {
             assertThat(log().isSettled(Cluster.NODES)).isTrue();
         }
 
-        assertThat(uploaded).containsAll(Cluster.NODES.stream().map(NodeId::toString).toList());
+        assertThat(uploaded)
+                .containsAll(Cluster.NODES.stream().map(NodeId::toString).toList());
         assertThat(log().trouble().gaps()).isZero();
     }
 
@@ -145,6 +146,18 @@ class LogRunnerTest {
 
         assertThat(log().trouble().gaps()).isEqualTo(1);
         assertThat(log().state()).isEqualTo(ChangeLog.State.ARCHIVING);
+    }
+
+    @Test
+    void heavyWritesBringThePointsForwardInsteadOfFillingTheBacklog() {
+        for (int key = 0; key < 100; key++) {
+            write(A, "key-" + key);
+            pass(200);
+        }
+        pass(6_000);
+
+        assertThat(uploaded).hasSize(100);
+        assertThat(log().trouble().gaps()).isZero();
     }
 
     @Test
@@ -223,14 +236,20 @@ class LogRunnerTest {
     private void write(NodeId home, String name) {
         Map<Key, KvObject> objects = Map.of(new Key(0, name.getBytes(StandardCharsets.UTF_8)), KvObject.ABSENT);
         running.forEach((node, process) -> process.step(new LogInput.FromLane(new LogNews.Batch(
-                process.session, log().open(), node.equals(home) ? null : home, false, objects, VALUE_BYTES, List.of()))));
+                process.session,
+                log().open(),
+                node.equals(home) ? null : home,
+                false,
+                objects,
+                VALUE_BYTES,
+                List.of()))));
     }
 
     private void pass(long ms) {
         for (long endMs = nowMs + ms; nowMs < endMs; nowMs += 50) {
             var policy = new LogInput.Policy(settings, Long.MAX_VALUE, 20 * VALUE_BYTES, 1_000);
-            running.forEach((node, process) -> process.step(
-                    new LogInput.Observed(cluster.state, node.equals(A), new TreeSet<>(running.keySet()), nowMs, policy)));
+            running.forEach((node, process) -> process.step(new LogInput.Observed(
+                    cluster.state, node.equals(A), new TreeSet<>(running.keySet()), nowMs, policy)));
             while (!due.isEmpty()) {
                 due.remove().run();
             }
@@ -290,7 +309,8 @@ class LogRunnerTest {
             if (task instanceof LogEffect.Submit(long _, var command)) {
                 apply(command);
             } else if (isStoreDown) {
-                return new LogInput.Failed(task.task(), new BackupFailure(BackupFailure.Code.STORE_UNAVAILABLE, "down"));
+                return new LogInput.Failed(
+                        task.task(), new BackupFailure(BackupFailure.Code.STORE_UNAVAILABLE, "down"));
             } else if (task instanceof LogEffect.WritePoint write) {
                 assertThat(PointName.parse(write.point().name().toString()))
                         .contains(write.point().name());
