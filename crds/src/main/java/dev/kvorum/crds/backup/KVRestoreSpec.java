@@ -39,10 +39,9 @@ public record KVRestoreSpec(
         @Nullable
         String before,
 
-        @JsonPropertyDescription(
-                "Restores the last recovery point up to this time, such as 2027-01-05T09:00:00Z or"
-                        + " 2027-01-05 10:00 Europe/Berlin, or with latest the newest. Needs the KVCluster's"
-                        + " backup.continuous.")
+        @JsonPropertyDescription("Restores the last recovery point up to this time, such as 2027-01-05T09:00:00Z or"
+                + " 2027-01-05 10:00 Europe/Berlin, or with latest the newest. Needs the KVCluster's"
+                + " backup.continuous.")
         @Size(max = 128)
         @ValidationRule(value = BackupRules.ZONE_RULE, message = "spec.at" + BackupRules.NO_ZONE)
         @Nullable

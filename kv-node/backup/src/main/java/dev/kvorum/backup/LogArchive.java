@@ -3,7 +3,7 @@ package dev.kvorum.backup;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.job.Setback;
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.Events;
 import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.LogPaths;
@@ -164,7 +164,7 @@ public final class LogArchive {
 
     /** The names share their bases, which would otherwise take two thirds of their memory. */
     private List<PointName> namesIn(long group) {
-        Map<Base, Base> bases = new HashMap<>();
+        Map<Baseline, Baseline> bases = new HashMap<>();
         return carrier.store.list(paths.pointsOf(group)).fileSizes().keySet().stream()
                 .flatMap(name -> PointName.parse(name).stream())
                 .filter(name -> name.sequence() / LogPaths.GROUP_SIZE == group)

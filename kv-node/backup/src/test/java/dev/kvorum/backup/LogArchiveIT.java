@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.StoredFile;
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.LogPaths;
 import dev.kvorum.core.backup.log.Point;
@@ -38,7 +38,7 @@ class LogArchiveIT {
             new PointName(
                     1_234,
                     1_799_139_600_123L,
-                    new Base("20270105T080000Z-3f9a", 520),
+                    new Baseline("20270105T080000Z-3f9a", 520),
                     PointName.Link.CONTINUES,
                     true,
                     17),
@@ -103,9 +103,9 @@ class LogArchiveIT {
         BackupRef second = replica.backUp(archive, null, 1);
         BackupRef third = replica.backUp(archive, null, 1);
         for (long sequence = 980; sequence < 1_030; sequence++) {
-            Base base = sequence < 995
-                    ? new Base(first.id(), 980)
-                    : sequence < 1_015 ? new Base(second.id(), 990) : new Base(third.id(), 1_010);
+            Baseline base = sequence < 995
+                    ? new Baseline(first.id(), 980)
+                    : sequence < 1_015 ? new Baseline(second.id(), 990) : new Baseline(third.id(), 1_010);
             for (String file : List.of(PATHS.manifest(name(sequence, base)), PATHS.file(sequence, 7))) {
                 Files.createDirectories(
                         Objects.requireNonNull(store.resolve(file).getParent()));
@@ -128,8 +128,8 @@ class LogArchiveIT {
 
     @Test
     void theNamesOfOneBaseShareIt() {
-        log.write(point(1, new Base("20270105T080000Z-3f9a", 1)));
-        log.write(point(2, new Base("20270105T080000Z-3f9a", 1)));
+        log.write(point(1, new Baseline("20270105T080000Z-3f9a", 1)));
+        log.write(point(2, new Baseline("20270105T080000Z-3f9a", 1)));
 
         List<PointName> names = log.names();
 
@@ -138,7 +138,7 @@ class LogArchiveIT {
 
     @Test
     void theWayToAPointListsOnlyTheGroupsSinceItsBase() throws IOException {
-        var base = new Base("20270105T080000Z-3f9a", 1_998);
+        var base = new Baseline("20270105T080000Z-3f9a", 1_998);
         log.write(point(1_998, null));
         log.write(point(1_999, null));
         log.write(point(2_000, base));
@@ -152,11 +152,11 @@ class LogArchiveIT {
         assertThatThrownBy(log::names).hasFieldOrPropertyWithValue("code", Code.STORE_UNAVAILABLE);
     }
 
-    private static Point point(long sequence, @Nullable Base base) {
+    private static Point point(long sequence, @Nullable Baseline base) {
         return new Point(name(sequence, base), List.of(), List.of(), List.of(), Feature.CHANGE_LOG.level());
     }
 
-    private static PointName name(long sequence, @Nullable Base base) {
+    private static PointName name(long sequence, @Nullable Baseline base) {
         return new PointName(sequence, sequence * 1_000, base, PointName.Link.CONTINUES, false, 0);
     }
 }

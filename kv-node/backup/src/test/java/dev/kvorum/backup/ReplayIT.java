@@ -8,7 +8,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.RestoreSource;
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.Point;
 import dev.kvorum.core.backup.log.PointName;
@@ -318,7 +318,7 @@ class ReplayIT {
         }
         var link = points.isEmpty() ? PointName.Link.BEGINS : PointName.Link.CONTINUES;
         var name = new PointName(
-                sequence, START_MS + sequence * 1_000, new Base(base.ref().id(), 1), link, false, 0);
+                sequence, START_MS + sequence * 1_000, new Baseline(base.ref().id(), 1), link, false, 0);
         List<BucketSettings> buckets = sequence == 3
                 ? Stream.concat(Replica.BUCKETS.stream(), Stream.of(BucketSettings.named("later")))
                         .toList()

@@ -156,7 +156,9 @@ public final class JobJson {
     /** The result of a restore names keys, to which the role View gives no access. Quotes within them are escaped. */
     private static Setback setbackFor(@Nullable User caller, Job job) {
         Setback whole = job.setback();
-        return job.kind() != Kind.RESTORE || caller == null || caller.rights().admin().includes(AdminRole.FULL)
+        return job.kind() != Kind.RESTORE
+                        || caller == null
+                        || caller.rights().admin().includes(AdminRole.FULL)
                 ? whole
                 : new Setback(whole.code(), whole.message().replaceAll("(?<= )'[^']*'?(\\.{3})?", "(hidden)"));
     }

@@ -2,7 +2,7 @@ package dev.kvorum.server.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.lane.Journal;
 import dev.kvorum.storage.NodeStorage;
@@ -26,7 +26,7 @@ class SixteenthFormatIT {
             assertThat(log.state()).isEqualTo(ChangeLog.State.ARCHIVING);
             assertThat(log.settings().intervalMs()).isEqualTo(1_000);
             assertThat(log.sequence()).isEqualTo(2);
-            assertThat(log.bases().newest()).isEqualTo(new Base("20270104T173221Z-0002", 1));
+            assertThat(log.bases().newest()).isEqualTo(new Baseline("20270104T173221Z-0002", 1));
             assertThat(Instant.ofEpochMilli(log.tail().rangeFromMs())).isEqualTo("2027-01-04T17:32:21.746Z");
             assertThat(SampleVolumes.journals(storage))
                     .isNotEmpty()

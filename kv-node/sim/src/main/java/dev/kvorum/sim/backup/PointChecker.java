@@ -6,7 +6,7 @@ import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupRef;
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.Bases;
 import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.backup.log.Closing;
@@ -236,7 +236,7 @@ final class PointChecker {
         noteSets(state);
         ChangeLog log = state.changeLog();
         Point point = log.unwritten();
-        Base base = point == null ? null : point.name().base();
+        Baseline base = point == null ? null : point.name().base();
         failuresInRow = log.trouble().failures() > 0 ? failuresInRow + 1 : 0;
         if (point != null) {
             Violation.unless(store.hasFilesOf(point), "R6: %s is committed without its files", point.name());
@@ -273,7 +273,7 @@ final class PointChecker {
         return lost;
     }
 
-    private CutChecker.Beginning beginningOf(Base base) {
+    private CutChecker.Beginning beginningOf(Baseline base) {
         return backups.beginning(new BackupRef(world.document().clusterId(), base.backup()));
     }
 
@@ -293,7 +293,7 @@ final class PointChecker {
         prunedUpTo = Math.max(prunedUpTo, sequence);
         Bases bases = world.authority().latest().changeLog().bases();
         Set<String> present = store.backups();
-        Stream<Base> ofPoints = committed.values().stream()
+        Stream<Baseline> ofPoints = committed.values().stream()
                 .map(Point::name)
                 .filter(name -> name.timeMs() >= sinceMs && written.contains(name.sequence()))
                 .flatMap(name -> Stream.ofNullable(name.base()))
@@ -306,7 +306,7 @@ final class PointChecker {
     }
 
     /** An earlier pruning may have gone by another clock. */
-    private boolean isWhole(Base base, long sequence) {
+    private boolean isWhole(Baseline base, long sequence) {
         return base.from() <= sequence && store.list().stream().anyMatch(name -> name.sequence() == base.from());
     }
 
@@ -325,7 +325,7 @@ final class PointChecker {
             unchecked++;
             return;
         }
-        Base base = Objects.requireNonNull(name.base());
+        Baseline base = Objects.requireNonNull(name.base());
         // A deposed leader's write may come very late.
         boolean isNewest =
                 name.sequence() == world.authority().latest().changeLog().sequence();
@@ -404,7 +404,7 @@ final class PointChecker {
      * A node that was away uploads its old records when it returns. They seldom meet a key that is still deleted, so
      * half of the restores also get an earlier file of the same log.
      */
-    private Map<Key, KvObject> lateRecords(Base base) {
+    private Map<Key, KvObject> lateRecords(Baseline base) {
         long first = committed.headMap(base.from(), true).values().stream()
                 .map(Point::name)
                 .filter(name -> name.link() == PointName.Link.BEGINS)

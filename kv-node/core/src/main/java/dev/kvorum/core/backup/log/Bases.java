@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param bytesSince the size of the files that were uploaded since then
  */
 public record Bases(
-        boolean isSound, @Nullable Base running, @Nullable Base newest, long bytesSince) {
+        boolean isSound,
+        @Nullable Baseline running,
+        @Nullable Baseline newest,
+        long bytesSince) {
 
     static final Bases NONE = new Bases(false, null, null, 0);
 
@@ -23,12 +26,12 @@ public record Bases(
     }
 
     static Bases read(WireReader in) {
-        return new Bases(in.getByte() != 0, Base.read(in), Base.read(in), in.getVar());
+        return new Bases(in.getByte() != 0, Baseline.read(in), Baseline.read(in), in.getVar());
     }
 
     void write(WireWriter out) {
-        Base.write(running, out.putByte(isSound ? 1 : 0));
-        Base.write(newest, out);
+        Baseline.write(running, out.putByte(isSound ? 1 : 0));
+        Baseline.write(newest, out);
         out.putVar(bytesSince);
     }
 }

@@ -96,11 +96,11 @@ public record ChangeLog(
 
     /** The log from this manifest on must be kept, whatever the store lists. */
     public long firstNeeded() {
-        Base ofClosing = closing == null ? null : closing.base();
-        Base ofUnwritten = unwritten == null ? null : unwritten.name().base();
+        Baseline ofClosing = closing == null ? null : closing.base();
+        Baseline ofUnwritten = unwritten == null ? null : unwritten.name().base();
         return Stream.of(ofClosing, ofUnwritten, bases.newest(), bases.running())
                 .filter(Objects::nonNull)
-                .mapToLong(Base::from)
+                .mapToLong(Baseline::from)
                 .min()
                 .orElse(sequence + 1);
     }

@@ -330,7 +330,7 @@ public final class ChangeLogDraft {
 
     public void onBackupBegun(String id) {
         if (bases.isSound()) {
-            bases = new Bases(true, new Base(id, sequence + 1), bases.newest(), bases.bytesSince());
+            bases = new Bases(true, new Baseline(id, sequence + 1), bases.newest(), bases.bytesSince());
             tail = tail.withoutBuckets();
         }
     }

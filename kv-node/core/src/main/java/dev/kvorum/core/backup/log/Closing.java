@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Closing(
         long interval,
-        @Nullable Base base,
+        @Nullable Baseline base,
         SortedSet<NodeId> closed,
         List<SlotRange> complete,
         long timeMs,
@@ -38,7 +38,7 @@ public record Closing(
         uploaded = Collections.unmodifiableSortedSet(new TreeSet<>(uploaded));
     }
 
-    static Closing of(long interval, @Nullable Base base) {
+    static Closing of(long interval, @Nullable Baseline base) {
         return new Closing(interval, base, new TreeSet<>(), List.of(), 0, 0, new TreeSet<>(), Uploads.NONE);
     }
 
@@ -87,7 +87,7 @@ public record Closing(
     static Closing read(WireReader in) {
         return new Closing(
                 in.getVar(),
-                Base.read(in),
+                Baseline.read(in),
                 Coverage.readNodes(in),
                 in.getList(4, SlotRange::read),
                 in.getVar(),
@@ -97,7 +97,7 @@ public record Closing(
     }
 
     void write(WireWriter out) {
-        Base.write(base, out.putVar(interval));
+        Baseline.write(base, out.putVar(interval));
         Coverage.write(closed, out);
         out.putList(complete, slots -> slots.write(out)).putVar(timeMs).putVar(sequence);
         Coverage.write(uploaded, out);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param deletions how many keys were deleted one by one since the manifest before
  */
 public record PointName(
-        long sequence, long timeMs, @Nullable Base base, Link link, boolean hasFlush, long deletions) {
+        long sequence, long timeMs, @Nullable Baseline base, Link link, boolean hasFlush, long deletions) {
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -49,7 +49,7 @@ public record PointName(
             return Optional.of(new PointName(
                     Long.parseLong(parts.group(1)),
                     Instant.from(TIME.parse(parts.group(2))).toEpochMilli(),
-                    parts.group(3) == null ? null : new Base(parts.group(3), Long.parseLong(parts.group(4))),
+                    parts.group(3) == null ? null : new Baseline(parts.group(3), Long.parseLong(parts.group(4))),
                     Link.values()["bpc".indexOf(parts.group(5))],
                     !parts.group(6).isEmpty(),
                     Long.parseLong(parts.group(7))));
@@ -58,7 +58,7 @@ public record PointName(
         }
     }
 
-    public PointName on(Base other) {
+    public PointName on(Baseline other) {
         return new PointName(sequence, timeMs, other, link, hasFlush, deletions);
     }
 
@@ -68,11 +68,11 @@ public record PointName(
 
     static PointName read(WireReader in) {
         return new PointName(
-                in.getVar(), in.getVar(), Base.read(in), in.getEnum(Link.values()), in.getByte() != 0, in.getVar());
+                in.getVar(), in.getVar(), Baseline.read(in), in.getEnum(Link.values()), in.getByte() != 0, in.getVar());
     }
 
     void write(WireWriter out) {
-        Base.write(base, out.putVar(sequence).putVar(timeMs));
+        Baseline.write(base, out.putVar(sequence).putVar(timeMs));
         out.putEnum(link).putByte(hasFlush ? 1 : 0).putVar(deletions);
     }
 

@@ -29,7 +29,7 @@ public final class Timeline {
      *
      * @param manifests from the base's first up to the point's own, in order
      */
-    public record Plan(Base base, List<PointName> manifests) {
+    public record Plan(Baseline base, List<PointName> manifests) {
         public PointName point() {
             return manifests.getLast();
         }
@@ -59,7 +59,7 @@ public final class Timeline {
     private final List<PointName> names;
 
     /** The base on which the points from a sequence number on can be restored, if any. Only changes have entries. */
-    private final TreeMap<Long, Optional<Base>> bases = new TreeMap<>();
+    private final TreeMap<Long, Optional<Baseline>> bases = new TreeMap<>();
 
     /** For each point that a missing manifest keeps from being restored, that manifest's sequence number. */
     private final TreeMap<Long, Long> cutOff = new TreeMap<>();
@@ -100,7 +100,7 @@ public final class Timeline {
     private void judge(Predicate<String> hasBackup, @Nullable PointName lost) {
         long unbrokenFrom = 0;
         long previous = -1;
-        Base usable = null;
+        Baseline usable = null;
         for (PointName name : names) {
             boolean begins = name.link() == PointName.Link.BEGINS;
             if (begins || name.sequence() != previous + 1 || name.equals(lost)) {
@@ -109,7 +109,7 @@ public final class Timeline {
                 unusable = begins || previous < 0 ? Reason.GAP : Reason.FILE_MISSING;
             }
             previous = name.sequence();
-            Base own = name.base();
+            Baseline own = name.base();
             if (own == null) {
                 continue;
             }
@@ -201,7 +201,7 @@ public final class Timeline {
 
     /** The way to a point that was chosen earlier, with the same base. Throws {@link BackupFailure}. */
     public Plan planOf(String backup, PointRef point) {
-        Base base = last(name -> name.sequence() <= point.sequence()
+        Baseline base = last(name -> name.sequence() <= point.sequence()
                         && name.base() != null
                         && name.base().backup().equals(backup))
                 .map(PointName::base)
@@ -243,7 +243,7 @@ public final class Timeline {
                 .filter(name -> name.timeMs() >= sinceMs)
                 .map(name -> cutOff.containsKey(name.sequence()) ? name.base() : baseOf(name))
                 .filter(Objects::nonNull)
-                .mapToLong(Base::from)
+                .mapToLong(Baseline::from)
                 .min()
                 .orElse(Long.MAX_VALUE);
     }
@@ -252,7 +252,7 @@ public final class Timeline {
         return baseOf(name) != null;
     }
 
-    private @Nullable Base baseOf(PointName name) {
+    private @Nullable Baseline baseOf(PointName name) {
         var since = bases.floorEntry(name.sequence());
         return name.base() == null || since == null ? null : since.getValue().orElse(null);
     }
@@ -262,7 +262,7 @@ public final class Timeline {
     }
 
     private Plan planOf(PointName point) {
-        Base base = Objects.requireNonNull(baseOf(point));
+        Baseline base = Objects.requireNonNull(baseOf(point));
         return new Plan(base, between(base.from(), point.sequence()));
     }
 

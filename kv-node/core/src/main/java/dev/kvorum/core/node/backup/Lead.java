@@ -17,7 +17,7 @@ import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.job.Subject;
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.backup.log.Past;
 import dev.kvorum.core.backup.log.PointName;
@@ -126,7 +126,7 @@ final class Lead {
      */
     private boolean awaitsPoint() {
         ChangeLog log = desk.state().changeLog();
-        Base base = log.bases().newest();
+        Baseline base = log.bases().newest();
         long patienceMs = desk.config.awaitMs() + 2L * log.settings().intervalMs();
         if (job().phase() != Phase.WAITING
                 || base == null

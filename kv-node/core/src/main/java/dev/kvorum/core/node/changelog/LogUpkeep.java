@@ -6,7 +6,7 @@ import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Jobs;
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.ChangeLog;
 
 /** What the authority's leader does for the log as a whole: it asks for backups, and deletes what none needs. */
@@ -53,7 +53,7 @@ final class LogUpkeep {
     /** Rule P10. A damaged file makes the next backup full, and that need not wait for the schedule. */
     private boolean needsBase(Jobs jobs) {
         ChangeLog log = desk.log();
-        Base newest = log.bases().newest();
+        Baseline newest = log.bases().newest();
         if (newest == null || jobs.needsFull()) {
             return log.bases().isSound();
         }
@@ -68,8 +68,11 @@ final class LogUpkeep {
         long held = state.rows().stream()
                 .filter(row -> row.replicas().contains(desk.self))
                 .count();
-        long byShare = held == 0 ? 0 : desk.seen().policy().storedBytes() * state.shards().size() / held;
-        return Math.max(byShare, jobs.lastCompleted().map(job -> job.tally().bytes()).orElse(0L));
+        long byShare = held == 0
+                ? 0
+                : desk.seen().policy().storedBytes() * state.shards().size() / held;
+        return Math.max(
+                byShare, jobs.lastCompleted().map(job -> job.tally().bytes()).orElse(0L));
     }
 
     private long pauseMs() {

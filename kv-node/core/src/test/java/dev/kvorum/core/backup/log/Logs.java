@@ -23,7 +23,7 @@ final class Logs {
     private final List<String> ancestors;
     private long sequence;
     private long nowMs;
-    private @Nullable Base base;
+    private @Nullable Baseline base;
     private PointName.Link link = PointName.Link.BEGINS;
 
     Logs(String cluster, long startMs, String... ancestors) {
@@ -35,7 +35,7 @@ final class Logs {
     /** A backup without keys, during which one manifest is written. */
     Logs base() {
         String id = BackupRef.idAt(nowMs, 0);
-        var next = new Base(id, sequence + 1);
+        var next = new Baseline(id, sequence + 1);
         var heading =
                 new Heading(new BackupRef(cluster, id), "", backups.size() + 1, nowMs, null, ancestors, 22, false);
         backups.add(new Summary(heading, Contents.NONE, 0, List.of(""), "prod"));

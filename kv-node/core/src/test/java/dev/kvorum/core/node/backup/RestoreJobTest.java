@@ -14,7 +14,7 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Setback;
-import dev.kvorum.core.backup.log.Base;
+import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
@@ -50,8 +50,8 @@ class RestoreJobTest {
         nodes.logs.put(
                 Cluster.ID,
                 List.of(
-                        new PointName(1, 5_000, new Base(backup, 1), PointName.Link.BEGINS, false, 0),
-                        new PointName(2, 10_000, new Base(backup, 1), PointName.Link.CONTINUES, false, 0)));
+                        new PointName(1, 5_000, new Baseline(backup, 1), PointName.Link.BEGINS, false, 0),
+                        new PointName(2, 10_000, new Baseline(backup, 1), PointName.Link.CONTINUES, false, 0)));
         assertThat(nodes.change(new JobChange.Ask("id", restoreAt(7_000), 1)))
                 .isInstanceOf(CommandResult.Refused.class);
         nodes.cluster.enable(Feature.CHANGE_LOG);

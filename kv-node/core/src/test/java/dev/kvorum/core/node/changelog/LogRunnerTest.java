@@ -361,8 +361,8 @@ class LogRunnerTest {
                 }
                 case LogEffect.Keep(long batch, var objects) -> kept.put(batch, objects);
                 case LogEffect.Discard(var batches) -> batches.forEach(kept::remove);
-                case LogEffect.Upload slow when uploadMs > 0 ->
-                    slowUploads.put(nowMs + uploadMs, () -> step(run(slow)));
+                case LogEffect.Upload slow
+                when uploadMs > 0 -> slowUploads.put(nowMs + uploadMs, () -> step(run(slow)));
                 case LogEffect.Task task -> due.add(() -> step(run(task)));
                 case LogEffect.Dropped _, LogEffect.Abandon _ -> {}
             }

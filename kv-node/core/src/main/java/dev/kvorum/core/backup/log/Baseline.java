@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param backup its id
  * @param from the sequence number of the first manifest to replay
  */
-public record Base(String backup, long from) {
+public record Baseline(String backup, long from) {
 
-    static @Nullable Base read(WireReader in) {
+    static @Nullable Baseline read(WireReader in) {
         String backup = in.getText();
-        return backup.isEmpty() ? null : new Base(backup, in.getVar());
+        return backup.isEmpty() ? null : new Baseline(backup, in.getVar());
     }
 
-    static void write(@Nullable Base base, WireWriter out) {
+    static void write(@Nullable Baseline base, WireWriter out) {
         if (base == null) {
             out.putText("");
         } else {
