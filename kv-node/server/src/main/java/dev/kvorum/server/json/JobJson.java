@@ -83,7 +83,7 @@ public final class JobJson {
         return fields.has(name) ? fields.text(name) : absent;
     }
 
-    /** @param caller null for the holder of the admin token */
+    /** The jobs as this user may see them, who is null for the holder of the admin token. */
     public static byte[] of(Jobs jobs, Survey survey, long clusterMs, @Nullable User caller) {
         JsonText json = new JsonText().beginObject().name("jobs").beginArray();
         jobs.all().forEach(job -> write(job, clusterMs, caller, json));
