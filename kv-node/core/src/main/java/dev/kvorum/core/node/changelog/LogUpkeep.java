@@ -101,7 +101,8 @@ final class LogUpkeep {
         long keepFrom = desk.log().firstNeeded();
         long sinceMs = desk.seen().clusterMs() - keepMs;
         pruning.start(task -> new LogEffect.Prune(task, keepFrom, sinceMs), result -> {
-            if (result instanceof LogInput.Done) {
+            // Without a log, the cluster may have no store any more.
+            if (result instanceof LogInput.Done || !desk.log().settings().isOn()) {
                 prunedAfter = jobs.ended();
                 prunedAtMs = desk.nowMs();
             } else {

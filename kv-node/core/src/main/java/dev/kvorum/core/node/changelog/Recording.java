@@ -13,7 +13,10 @@ import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What every node does: it has its lanes record, closes intervals, and uploads its batches. */
@@ -21,6 +24,11 @@ final class Recording {
 
     /** A passing failure of the store is no news. */
     private static final int SILENT_FAILURES = 2;
+
+    /** The files that hold these batches, and are named for this manifest. */
+    private record Stored(String store, long sequence, SortedSet<Long> batches, List<LogFile> files) {
+        static final Stored NONE = new Stored("", 0, new TreeSet<>(), List.of());
+    }
 
     private final LogDesk desk;
     private final int lanes;
@@ -40,7 +48,8 @@ final class Recording {
 
     private boolean isUploading;
     private Batches.@Nullable Choice choice;
-    private @Nullable List<LogFile> files;
+    private Stored stored = Stored.NONE;
+    private List<Long> toUpload = List.of();
     private int failures;
 
     Recording(LogDesk desk, int lanes, RandomGenerator random) {
@@ -87,6 +96,7 @@ final class Recording {
 
     private void stop() {
         forgetAttempt(0);
+        stored = Stored.NONE;
         batches.discardAll();
         order(0, 0);
     }
@@ -111,7 +121,6 @@ final class Recording {
         interval = next;
         isUploading = false;
         choice = null;
-        files = null;
         failures = 0;
     }
 
@@ -119,6 +128,7 @@ final class Recording {
         ChangeLog log = desk.log();
         if (choice != null && choice.interval() == log.completed()) {
             batches.onCompleted(choice);
+            stored = Stored.NONE;
             drops = 0;
             earlyPointAtMs = desk.nowMs() + desk.config.retryMs();
             forgetAttempt(0);
@@ -179,21 +189,36 @@ final class Recording {
             choice = batches.choose(
                     interval,
                     node -> closing.sequence() != 0 && !(closing.closed().contains(node) && coverage.isUnbroken(node)));
-            files = closing.sequence() == 0 || choice.ids().isEmpty() ? List.of() : null;
+            toUpload = closing.sequence() == 0 ? List.of() : missingFromStore(closing.sequence(), choice.ids());
         }
-        List<Long> ids = choice.ids();
-        if (files != null) {
+        if (toUpload.isEmpty()) {
+            List<LogFile> files = closing.sequence() == 0 ? List.of() : stored.files;
             var done = new Uploads(files, choice.deletions(), choice.hasLedCopies());
             reports.submit(new LogChange.Uploaded(interval, desk.self, done));
         } else if (uploads.isReady()) {
-            String store = desk.log().settings().store();
-            uploads.start(task -> new LogEffect.Upload(task, store, closing.sequence(), ids), this::onUploadEnded);
+            uploads.start(
+                    task -> new LogEffect.Upload(task, stored.store, stored.sequence, toUpload), this::onUploadEnded);
         }
+    }
+
+    /** While one node cannot reach the store, the others would otherwise upload their whole backlog in each attempt. */
+    private List<Long> missingFromStore(long sequence, List<Long> ids) {
+        String store = desk.log().settings().store();
+        if (sequence != stored.sequence
+                || !store.equals(stored.store)
+                || !new TreeSet<>(ids).containsAll(stored.batches)) {
+            stored = new Stored(store, sequence, new TreeSet<>(), List.of());
+        }
+        return ids.stream().filter(id -> !stored.batches.contains(id)).toList();
     }
 
     private void onUploadEnded(LogInput.Result result) {
         if (result instanceof LogInput.Uploaded(long _, var uploaded)) {
-            files = uploaded;
+            SortedSet<Long> all = new TreeSet<>(stored.batches);
+            all.addAll(toUpload);
+            List<LogFile> files = Stream.concat(stored.files.stream(), uploaded.stream()).toList();
+            stored = new Stored(stored.store, stored.sequence, all, files);
+            toUpload = List.of();
             reports.reset();
         } else if (result instanceof LogInput.Failed(long _, var failure)) {
             uploads.pause(LogConfig.doubled(desk.config.retryMs(), failures++));

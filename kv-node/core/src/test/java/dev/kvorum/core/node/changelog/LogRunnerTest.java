@@ -37,6 +37,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +57,7 @@ class LogRunnerTest {
     private final Map<Long, Runnable> slowUploads = new TreeMap<>();
     private LogSettings settings = new LogSettings(5_000, "store");
     private boolean isStoreDown;
+    private @Nullable Running denied;
     private long uploadMs;
     private long fileBytes = 1;
     private long storedBytes;
@@ -164,6 +166,20 @@ class LogRunnerTest {
 
         assertThat(uploaded).hasSize(100);
         assertThat(log().trouble().gaps()).isZero();
+    }
+
+    @Test
+    void whileOneNodeCannotUploadTheOthersRepeatNothing() {
+        denied = process(C);
+        write(A, "x");
+        write(C, "y");
+        pass(200_000);
+        assertThat(log().problem().message()).contains(Cluster.place(2).name());
+
+        denied = null;
+        pass(10_000);
+        assertThat(uploaded).containsExactly("x", "y");
+        assertThat(manifests).anyMatch(point -> point.files().size() == 2);
     }
 
     @Test
@@ -371,7 +387,7 @@ class LogRunnerTest {
         private LogInput run(LogEffect.Task task) {
             if (task instanceof LogEffect.Submit(long _, var command)) {
                 apply(command);
-            } else if (isStoreDown) {
+            } else if (isStoreDown || equals(denied)) {
                 return new LogInput.Failed(
                         task.task(), new BackupFailure(BackupFailure.Code.STORE_UNAVAILABLE, "down"));
             } else if (task instanceof LogEffect.WritePoint write) {
