@@ -173,7 +173,10 @@ public final class ChangeLogDraft {
     /** A node may stay away for hours. If the others suffice for a new log, that is better than no points. */
     private boolean isBetterBroken(Closing attempt, Cluster cluster) {
         return trouble.failures() >= MAX_PATIENT_FAILURES
-                && lacking(cluster.rows().stream().map(Row::replicas), attempt.closed()::contains, cluster)
+                && lacking(
+                                cluster.rows().stream().map(Row::replicas),
+                                node -> attempt.closed().contains(node),
+                                cluster)
                         .isEmpty();
     }
 

@@ -97,7 +97,8 @@ final class Pacemaker {
         boolean isUrgent = failed > 0
                 || !log.bases().isSound()
                 || log.completed() != log.open() - 1
-                || log.coverage().broken().stream().anyMatch(desk.seen().alive()::contains)
+                || log.coverage().broken().stream()
+                        .anyMatch(node -> desk.seen().alive().contains(node))
                 || (!log.coverage().former().isEmpty()
                         && desk.seen().state().history().running() == null)
                 || (log.bases().newest() != null && log.tail().rangeFromMs() == 0);

@@ -216,7 +216,8 @@ final class Recording {
         if (result instanceof LogInput.Uploaded(long _, var uploaded)) {
             SortedSet<Long> all = new TreeSet<>(stored.batches);
             all.addAll(toUpload);
-            List<LogFile> files = Stream.concat(stored.files.stream(), uploaded.stream()).toList();
+            List<LogFile> files =
+                    Stream.concat(stored.files.stream(), uploaded.stream()).toList();
             stored = new Stored(stored.store, stored.sequence, all, files);
             toUpload = List.of();
             reports.reset();
