@@ -91,6 +91,17 @@ class CoreChecksTest {
                 .isEqualTo(true);
     }
 
+    /** Simulated clients rewrite a key before a point shows either of these. */
+    @Test
+    void theTestsOfLateRecordsFindEachBug() {
+        String test = "dev.kvorum.core.leader.LateRecordsTest";
+
+        assertThat(core().call(test, "findsABug")).isEqualTo(false);
+        assertThat(Patch.namesIn("records"))
+                .hasSize(2)
+                .allMatch(bug -> core(bug).call(test, "findsABug").equals(true));
+    }
+
     @Test
     void slowNodesBuryFewerOfTheOthersWithLocalHealthThanWithout() {
         String test = "dev.kvorum.core.membership.MembershipTimesSimTest";

@@ -30,8 +30,6 @@ class LogReplayTest {
     @Test
     void aLateRecordBringsNoDeletedKeyBack() {
         assertThat(restored(tombstone(300), value(200))).isEqualTo(KvObject.ABSENT);
-        assertThat(restored(KvObject.ABSENT, value(HORIZON_MS - 1))).isEqualTo(KvObject.ABSENT);
-        assertThat(restored(KvObject.ABSENT, value(HORIZON_MS))).isEqualTo(value(HORIZON_MS));
     }
 
     @Test
