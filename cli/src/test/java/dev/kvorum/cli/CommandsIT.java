@@ -258,6 +258,14 @@ final class CommandsIT {
     }
 
     @Test
+    void aRestoreDoesNotCallWhatItHasReadTheSizeOfItsKeys() {
+        kube.answers.put("DELETE /admin/v1/jobs/j", "200 {'kind':'restore','phase':'completed','keys':3,'bytes':9}");
+
+        assertThat(kube.run("backup cancel j").out())
+                .isEqualTo("The restore is completed: 3 keys (the nodes have read 9 B).\n");
+    }
+
+    @Test
     void recoveryBeginsAtTheNewestNodeAndOnlyWithConsent() {
         kube.answers.put("demo-1 GET /admin/v1/ring", "200 {'clusterId':'c','generation':1,'applied':9}");
 

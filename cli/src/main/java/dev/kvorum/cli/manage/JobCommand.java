@@ -137,8 +137,12 @@ abstract class JobCommand extends Subcommand {
                 + (job.hasNonNull("note") ? "; " + Json.text(job, "note") : "") + ".";
     }
 
+    /** A restore counts all that the nodes have read to find its keys, which may be far more than their size. */
     private static String amounts(JsonNode job) {
-        return job.path("keys").asLong() + " keys, "
-                + Text.bytes(job.path("bytes").asLong());
+        String keys = job.path("keys").asLong() + " keys";
+        String bytes = Text.bytes(job.path("bytes").asLong());
+        return Json.text(job, "kind").equals("restore")
+                ? keys + " (the nodes have read " + bytes + ")"
+                : keys + ", " + bytes;
     }
 }
