@@ -47,7 +47,7 @@ final class RecoveryPoints {
 
     private static String why(String reason) {
         return switch (reason) {
-            case "gap" -> "changes were lost from the log";
+            case "gap" -> "the log was off or broken";
             case "no_points" -> "no point was written, as in an outage";
             case "file_missing" -> "a file of the log is missing";
             case "no_backup" -> "there is no backup to start from";
