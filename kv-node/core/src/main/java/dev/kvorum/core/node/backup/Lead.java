@@ -231,7 +231,8 @@ final class Lead {
             String what = point == null
                     ? "backup " + heading.ref().id()
                     : "the point " + Instant.ofEpochMilli(point.timeMs());
-            fail(new Setback(Setback.BUCKET_UNKNOWN, what + " has no bucket " + keys.bucket()));
+            String advice = "; check its name, or if it was deleted, choose an earlier state with --at or --before";
+            fail(new Setback(Setback.BUCKET_UNKNOWN, what + " has no bucket " + keys.bucket() + advice));
             return;
         }
         if (keys != null && named(desk.state().buckets(), keys.into()).isEmpty()) {

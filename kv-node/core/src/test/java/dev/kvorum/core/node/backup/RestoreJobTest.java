@@ -76,6 +76,15 @@ class RestoreJobTest {
     }
 
     @Test
+    void aRestoreOfABucketThatTheBackupLacksSaysWhatToTry() {
+        var keys = new JobOrder.Selection("deleted", "", "default", false);
+
+        Job job = nodes.run(new JobOrder(JobOrder.Kind.RESTORE, "undo", false, backup, JobOrder.ANY_TIME, keys));
+
+        assertThat(job.setback().message()).contains("has no bucket deleted", "choose an earlier state");
+    }
+
+    @Test
     void aCancelledRestoreCreatesNoBucket() {
         nodes.cluster.enable(Feature.CHANGE_LOG);
         String id = nodes.ask(restoreInto("copy"));
