@@ -96,13 +96,14 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         this(seed, scenario, flaws, trail, UnaryOperator.identity());
     }
 
-    /** A run whose drawn settings a test adjusts. */
+    /** A run whose drawn settings a test adjusts. It then has no change log. */
     SeedRun(long seed, Scenario asked, WorldSettings.Flaws flaws, Trail trail, UnaryOperator<RunSettings> adjust) {
         Luck luck = Luck.of(seed);
         Scenario scenario = asked.beneathPoints(seed);
-        PointRun.Aim aim = aimAtPoints(asked, scenario, flaws, luck.log());
         Scenario drawn = scenario.ofSeed(seed, flaws);
-        RunSettings usual = adjust.apply(Draw.of(drawn, flaws, luck.settings()));
+        RunSettings ofSeed = Draw.of(drawn, flaws, luck.settings());
+        RunSettings usual = adjust.apply(ofSeed);
+        PointRun.Aim aim = usual.equals(ofSeed) ? aimAtPoints(asked, scenario, flaws, luck.log()) : null;
         usual = aim == PointRun.Aim.ONLY_AT_CLOSINGS ? usual.withFewerFaults() : usual;
         hasOutage = scenario.hasOutage(seed, usual.world());
         settings = hasOutage ? usual.withRetries() : usual;
@@ -152,7 +153,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
             PointRun.Aim aim = dice.chance(250) ? PointRun.Aim.AT_CLOSINGS : PointRun.Aim.ONLY_AT_CLOSINGS;
             return beneath == Scenario.CALM ? PointRun.Aim.AT_RESTARTS : aim;
         }
-        return flaws.equals(WorldSettings.Flaws.NONE) && dice.chance(300) ? PointRun.Aim.BESIDE : null;
+        return flaws.equals(WorldSettings.Flaws.NONE) && dice.chance(260) ? PointRun.Aim.BESIDE : null;
     }
 
     private static Healing withFeaturesOfSeed(Healing drawn, long seed, Scenario scenario, WorldSettings.Flaws flaws) {
@@ -543,6 +544,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         copies.onSent(node, to, message);
         upkeep.onSent(node, to, message);
         led.onSent(node, to, message);
+        if (points != null) {
+            points.onSent(node, message);
+        }
     }
 
     @Override

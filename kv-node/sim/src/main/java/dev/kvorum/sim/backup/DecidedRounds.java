@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -55,6 +56,9 @@ final class DecidedRounds {
         /** When the first round with each time was decided. */
         final TreeMap<Long, Long> decidedUs = new TreeMap<>();
 
+        /** An empty round may have the time of the one before. */
+        final TreeSet<Long> everyDecisionUs = new TreeSet<>();
+
         final TreeMap<Long, Integer> markedBuckets = new TreeMap<>();
     }
 
@@ -83,6 +87,7 @@ final class DecidedRounds {
     }
 
     private void onRound(SlotRange slots, long time) {
+        shard(slots).everyDecisionUs.add(world.schedule().nowUs());
         shard(slots).decidedUs.putIfAbsent(time, world.schedule().nowUs());
     }
 
@@ -149,7 +154,7 @@ final class DecidedRounds {
     }
 
     /** The times of the last round that was decided before the first virtual time, and of those up to the second. */
-    TreeSet<Long> timesBetween(SlotRange slots, long fromUs, long toUs) {
+    SortedSet<Long> timesBetween(SlotRange slots, long fromUs, long toUs) {
         long owed = 0;
         TreeSet<Long> times = new TreeSet<>();
         for (Shard shard : covering(slots).toList()) {
@@ -165,6 +170,12 @@ final class DecidedRounds {
         times.headSet(owed).clear();
         times.add(owed);
         return times;
+    }
+
+    boolean hasDecidedBetween(SlotRange slots, long fromUs, long toUs) {
+        return covering(slots)
+                .anyMatch(shard ->
+                        !shard.everyDecisionUs.subSet(fromUs, true, toUs, true).isEmpty());
     }
 
     long latestTime(SlotRange slots) {

@@ -35,6 +35,7 @@ import dev.kvorum.sim.world.WallClock;
 import dev.kvorum.sim.world.World;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -74,12 +75,12 @@ final class PointChecker {
     private static final int PATIENT_FAILURES = 7;
 
     final DecidedRounds rounds;
+    int restoresPerMille;
 
     private final World world;
     private final LogStore store;
     private final BackupChecker backups;
     private final Truth truth;
-    private final int restoresPerMille;
     private final Dice dice;
 
     private final Map<LogChange.Proceed, Long> timesReadUs = new HashMap<>();
@@ -114,12 +115,11 @@ final class PointChecker {
     private long unchecked;
     private long skipped;
 
-    PointChecker(World world, LogStore store, BackupChecker backups, Truth truth, int restoresPerMille, Dice dice) {
+    PointChecker(World world, LogStore store, BackupChecker backups, Truth truth, Dice dice) {
         this.world = world;
         this.store = store;
         this.backups = backups;
         this.truth = truth;
-        this.restoresPerMille = restoresPerMille;
         this.dice = dice;
         this.rounds = new DecidedRounds(world);
     }
@@ -228,7 +228,7 @@ final class PointChecker {
 
     private void onCompleted(Closing closing, ChangeLog before, AuthorityState state) {
         closing.closed().forEach(node -> savedUs.put(node, beganUs));
-        if (!world.nodes().stream().map(Node::id).allMatch(closing.closed()::contains)) {
+        if (!world.nodes().stream().allMatch(node -> closing.closed().contains(node.id()))) {
             failedUs = nowUs();
         }
         var attempt = new Attempt(beganUs, timedUs, state.buckets(), hasFaults, lostSets());
@@ -362,7 +362,7 @@ final class PointChecker {
         world.tellClient(() -> "restores " + plan.point() + " on " + plan.base() + ": " + attempt);
         long wallMs = WallClock.trueMs(world.schedule().nowMs());
         long deadMs = Math.max(wallMs, truth.latestClockMs().getAsLong());
-        LogStore.Restored result = store.restore(plan, wallMs);
+        LogStore.Restored result = store.restore(plan, lateRecords(plan.base()), wallMs);
         Violation.unless(
                 result.buckets().equals(attempt.buckets), "R6: %s has the buckets %s", plan.point(), result.buckets());
 
@@ -390,8 +390,29 @@ final class PointChecker {
         // Most such points have all writes by luck, because the last replica has had them too.
         Violation.unless(
                 attempt.lostSets.isEmpty(), "R10: a point follows the failure of most of %s", attempt.lostSets);
+        Violation.unless(
+                attempt.buckets.stream().noneMatch(BucketSettings::isLed)
+                        || promisedShards().stream()
+                                .allMatch(slots -> rounds.hasDecidedBetween(slots, attempt.beganUs, attempt.timedUs)),
+                "R1: %s relies on a leader that has decided no round since the attempt began",
+                plan.point());
         restored++;
         amidFaults += attempt.isAmidFaults ? 1 : 0;
+    }
+
+    /**
+     * A node that was away uploads its old records when it returns. They seldom meet a key that is still deleted, so
+     * half of the restores also get an earlier file of the same log.
+     */
+    private Map<Key, KvObject> lateRecords(Base base) {
+        long first = committed.headMap(base.from(), true).values().stream()
+                .map(Point::name)
+                .filter(name -> name.link() == PointName.Link.BEGINS)
+                .mapToLong(PointName::sequence)
+                .max()
+                .orElse(base.from());
+        List<Map<Key, KvObject>> files = store.filesBetween(first, base.from());
+        return files.isEmpty() || dice.chance(500) ? Collections.emptyMap() : dice.pick(files);
     }
 
     /** An accepted loss ends the history of its shard. */

@@ -78,7 +78,8 @@ public final class PointRun {
         this.dice = dice;
         blows = new Blows(world.schedule(), dice);
         store = new LogStore(backups.archive, world.document().clusterId());
-        checker = new PointChecker(world, store, backups.checker, truth, aim == Aim.BESIDE ? 250 : 800, dice.split());
+        checker = new PointChecker(world, store, backups.checker, truth, dice.split());
+        checker.restoresPerMille = aim == Aim.BESIDE ? 250 : 800;
         ambushes = new PointAmbushes(world, truth.transactions(), aim, dice.split());
         config = new LogConfig(
                 dice.of(50, 200),
@@ -88,7 +89,7 @@ public final class PointRun {
                 dice.of(100_000, NO_LIMIT, NO_LIMIT),
                 dice.of(8, 4_096, 4_096));
         intervalMs = switch (aim) {
-            case BESIDE -> dice.of(100, 300, 300, 1_000, 1_000, 5_000);
+            case BESIDE -> dice.of(100, 300, 1_000, 1_000, 1_000, 2_000, 5_000);
             case AT_CLOSINGS, AT_RESTARTS -> dice.of(100, 100, 300, 1_000);
             case ONLY_AT_CLOSINGS -> dice.of(100, 100, 300);
         };
@@ -128,7 +129,7 @@ public final class PointRun {
         }
     }
 
-    /** @param moveHome gives some shard another leader */
+    /** Begins the faults. The action gives some shard another leader. */
     public void begin(Action moveHome) {
         hasFaults = true;
         checker.onFaultsBegun();
@@ -171,7 +172,8 @@ public final class PointRun {
 
     /** Called at the end of the run, which may have recovered the authority by force, or left nodes dead. */
     public void finish() {
-        if (world.nodes().stream().allMatch(Node::answers)) {
+        boolean isRecovered = world.authority().latest().charter().generation() > 1;
+        if (world.nodes().stream().allMatch(Node::answers) && (isRecovered || aim != Aim.BESIDE || dice.chance(250))) {
             isResting = false;
             settings = new LogSettings(Math.min(intervalMs, 300), settings.store());
             awaitPoint("a last point has all writes (R8)");
@@ -214,6 +216,10 @@ public final class PointRun {
     /** Called when a majority of the disks has this journal, which has whole pages and the staged objects. */
     public void onDecided(SlotRange slots, Journal journal) {
         checker.rounds.onDecided(slots, journal);
+    }
+
+    public void onSent(Node node, ReplicationMessage message) {
+        ambushes.onSent(node, message);
     }
 
     public long delayUs(ReplicationMessage message) {
