@@ -83,7 +83,7 @@ public final class JobJson {
         return fields.has(name) ? fields.text(name) : absent;
     }
 
-    /** @param caller null for the holder of the admin token */
+    /** The jobs as this user may see them, who is null for the holder of the admin token. */
     public static byte[] of(Jobs jobs, Survey survey, long clusterMs, @Nullable User caller) {
         JsonText json = new JsonText().beginObject().name("jobs").beginArray();
         jobs.all().forEach(job -> write(job, clusterMs, caller, json));
@@ -156,7 +156,9 @@ public final class JobJson {
     /** The result of a restore names keys, to which the role View gives no access. Quotes within them are escaped. */
     private static Setback setbackFor(@Nullable User caller, Job job) {
         Setback whole = job.setback();
-        return job.kind() != Kind.RESTORE || caller == null || caller.rights().admin().includes(AdminRole.FULL)
+        return job.kind() != Kind.RESTORE
+                        || caller == null
+                        || caller.rights().admin().includes(AdminRole.FULL)
                 ? whole
                 : new Setback(whole.code(), whole.message().replaceAll("(?<= )'[^']*'?(\\.{3})?", "(hidden)"));
     }
