@@ -110,7 +110,6 @@ public record BootstrapDocument(
             return point == null
                     ? "backup " + backup
                     : "the recovery point " + point + " (backup " + id + " and its change log)";
->>>>>>> refs/heads/rev-a
         }
 
         public Origin at(long wallMs) {
