@@ -24,6 +24,7 @@ class LateRecordsTest {
     private static final long HORIZON_MS = 100;
 
     /** For {@code CoreChecksTest}. */
+    @SuppressWarnings("JUnitMethodInvoked") // the class loader of a mutant has no test runner
     static boolean findsABug() {
         try {
             new LateRecordsTest().afterADropALeaderReportsOnlyWhenTheReplicasHaveWhatItHadRecorded();

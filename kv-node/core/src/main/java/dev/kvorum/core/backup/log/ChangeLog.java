@@ -7,6 +7,7 @@ import dev.kvorum.core.wire.WireWriter;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -110,8 +111,8 @@ public record ChangeLog(
         settings.write(out);
         coverage.write(out.putVar(open).putVar(completed).putVar(sequence));
         bases.write(out);
-        out.putList(Stream.ofNullable(closing).toList(), each -> each.write(out));
-        out.putList(Stream.ofNullable(unwritten).toList(), each -> each.write(out));
+        out.putList(Optional.ofNullable(closing).stream().toList(), each -> each.write(out));
+        out.putList(Optional.ofNullable(unwritten).stream().toList(), each -> each.write(out));
         tail.write(out);
         trouble.setback.write(out.putInt(trouble.failures));
         return out.putVar(trouble.gaps).putText(trouble.cause).toBytes();

@@ -106,7 +106,7 @@ public final class ChangeRecorder {
         finished.set(shard);
     }
 
-    /** @param leads whether this node leads a shard, or stands for election */
+    /** Ends the closing when it can. The test says whether this node leads a shard, or stands for election. */
     public void onTick(IntPredicate leads) {
         if (isClosing && (here.nowMs() >= closesByMs || !awaitsLeader(leads))) {
             isClosing = false;
