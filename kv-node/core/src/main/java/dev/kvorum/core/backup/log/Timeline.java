@@ -193,10 +193,20 @@ public final class Timeline {
         if (!base.equals(backup.ref().id()) && newest.timeMs() <= backup.beganMs()) {
             return Optional.empty();
         }
+        if (!isRestorable(newest) && !cutOff.containsKey(newest.sequence()) && !wasTakenAfter(base, backup, newest)) {
+            // Retention may delete a base as soon as the next completes, and before a point builds on that.
+            return Optional.empty();
+        }
         return Optional.of(latest().orElseThrow(() -> new BackupFailure(
                 BackupFailure.Code.FILE_MISSING,
                 "backup " + base + ", on which the change log builds, is missing from the store; "
                         + lastGoodBefore(newest.sequence()))));
+    }
+
+    /** Ids tell only the second. One that is later than its own point comes from a wrong clock. */
+    private static boolean wasTakenAfter(String base, Heading backup, PointName point) {
+        return base.compareTo(BackupRef.idAt(backup.beganMs(), -1)) > 0
+                && base.compareTo(BackupRef.idAt(point.timeMs(), -1)) <= 0;
     }
 
     /** The way to a point that was chosen earlier, with the same base. Throws {@link BackupFailure}. */
