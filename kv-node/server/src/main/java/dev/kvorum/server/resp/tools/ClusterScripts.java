@@ -222,6 +222,7 @@ public final class ClusterScripts {
                         .toList();
             case FLUSH -> {
                 texts.clear();
+                copies.onFlushed();
                 yield List.of(YES);
             }
             case KILL -> List.of(node.scripts().kill(question.bucket) ? YES : NO);

@@ -11,6 +11,7 @@ import dev.kvorum.server.resp.tools.inquiry.Inquiries;
 import dev.kvorum.server.resp.tools.inquiry.Scope;
 import dev.kvorum.server.resp.tools.inquiry.Topic;
 import dev.kvorum.server.script.TextCache;
+import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -28,6 +29,7 @@ final class ScriptCopies {
 
     private final NodeView node;
     private final Inquiries inquiries;
+    private long flushedMs = Long.MIN_VALUE;
 
     ScriptCopies(NodeView node, Inquiries inquiries) {
         this.node = node;
@@ -45,6 +47,11 @@ final class ScriptCopies {
                         Topic.LOAD_SCRIPT,
                         out -> out.putVar(bucket).putBytes(text))
                 .mapEmpty();
+    }
+
+    /** This node has flushed a bucket's scripts, and the others are doing so. */
+    void onFlushed() {
+        flushedMs = Clock.nowMs();
     }
 
     private Future<byte[]> onLoad(WireReader in) {
@@ -72,6 +79,7 @@ final class ScriptCopies {
     }
 
     private void copyAfter(NodeId source, int bucket, String sha) {
+        long askedMs = Clock.nowMs();
         inquiries
                 .ask(
                         List.of(source),
@@ -79,7 +87,8 @@ final class ScriptCopies {
                         out -> out.putVar(bucket).putText(sha))
                 .onComplete(done -> {
                     WireReader page = done.succeeded() ? done.result().get(source) : null;
-                    if (page != null) {
+                    // The source may have answered before a flush reached it, and its page would undo that.
+                    if (page != null && flushedMs < askedMs - RETRY_MS) {
                         onPage(source, page);
                     } else if (inquiries.others(Scope.CLUSTER).contains(source)) {
                         inquiries.after(RETRY_MS, () -> copyAfter(source, bucket, sha));
