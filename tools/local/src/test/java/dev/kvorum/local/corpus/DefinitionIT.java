@@ -113,7 +113,8 @@ class DefinitionIT {
 
         assertThat(StreamSupport.stream(table.path("columnDefinitions").spliterator(), false)
                         .map(column -> Json.text(column, "name")))
-                .containsExactly("Name", "Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Recovery-Point", "Age");
+                .containsExactly(
+                        "Name", "Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Recovery-Point", "Age");
     }
 
     @ParameterizedTest
