@@ -193,8 +193,7 @@ public final class Timeline {
         if (!base.equals(backup.ref().id()) && newest.timeMs() <= backup.beganMs()) {
             return Optional.empty();
         }
-        if (!isRestorable(newest) && !cutOff.containsKey(newest.sequence()) && !wasTakenAfter(base, backup, newest)) {
-            // Retention may delete a base as soon as the next completes, and before a point builds on that.
+        if (mayHaveExpired(newest) && isOlder(base, backup, newest)) {
             return Optional.empty();
         }
         return Optional.of(latest().orElseThrow(() -> new BackupFailure(
@@ -203,10 +202,20 @@ public final class Timeline {
                         + lastGoodBefore(newest.sequence()))));
     }
 
-    /** Ids tell only the second. One that is later than its own point comes from a wrong clock. */
-    private static boolean wasTakenAfter(String base, Heading backup, PointName point) {
-        return base.compareTo(BackupRef.idAt(backup.beganMs(), -1)) > 0
-                && base.compareTo(BackupRef.idAt(point.timeMs(), -1)) <= 0;
+    /**
+     * Retention may delete a base, or the first manifests on it, as soon as the next backup completes, and so before a
+     * point builds on that.
+     */
+    private boolean mayHaveExpired(PointName point) {
+        long missing = cutOff.getOrDefault(point.sequence(), 0L);
+        return !isRestorable(point) && missing < names.getFirst().sequence();
+    }
+
+    /** Ids tell only the second. A base whose id is later than its own point has got that from a wrong clock. */
+    private static boolean isOlder(String base, Heading backup, PointName point) {
+        return !base.equals(backup.ref().id())
+                && (base.compareTo(BackupRef.idAt(backup.beganMs(), -1)) <= 0
+                        || base.compareTo(BackupRef.idAt(point.timeMs(), -1)) > 0);
     }
 
     /** The way to a point that was chosen earlier, with the same base. Throws {@link BackupFailure}. */

@@ -64,6 +64,19 @@ class TimelineTest {
     }
 
     @Test
+    void theNewestBackupCountsIfRetentionHasOvertakenTheFirstPointOnIt() {
+        Logs expired = new Logs("a", 0).base().points(3).base();
+        expired.backups.removeFirst();
+        Logs pruned = new Logs("a", 0).base().points(3).base().without(1);
+        Logs damaged = new Logs("a", 0).base().points(3).base().without(3);
+        var newest = expired.backups.getLast().heading();
+
+        assertThat(expired.timeline().after(newest)).isEmpty();
+        assertThat(pruned.timeline().after(newest)).isEmpty();
+        assertFails(() -> damaged.timeline().after(newest), Code.FILE_MISSING, "manifest 3");
+    }
+
+    @Test
     void theAuthorityKnowsTheLaterPointsOfAnIdleLogAndItsNewestManifest() {
         var tail = new Tail(log.names.getLast(), 50_000, 2_000, false);
 
