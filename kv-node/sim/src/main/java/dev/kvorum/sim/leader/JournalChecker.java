@@ -204,7 +204,8 @@ final class JournalChecker {
             Violation.unless(
                     write.durability() != Durability.DEFERRED
                             || !node.disk().newest(write.key()).equals(write.object())
-                            || node.disk().isDurable(write.key(), write.object()),
+                            || node.disk().isDurable(write.key(), write.object())
+                            || node.disk().hasStaged(write.key(), write.object()),
                     "rule 31: %s has not synced %s",
                     node,
                     write);

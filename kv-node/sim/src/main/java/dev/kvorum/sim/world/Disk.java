@@ -91,6 +91,11 @@ public final class Disk {
         return Collections.unmodifiableSequencedMap(visible.objects);
     }
 
+    /** Whether this disk durably holds the write as a staged one. */
+    public boolean hasStaged(Key key, KvObject object) {
+        return notes.has(Note.Range.staged(SlotRange.ofSlot(key.slot())), object.encode());
+    }
+
     /** Whether this disk has ever durably held this object as a hint. */
     public boolean hasHadHint(KvObject object) {
         return notes.hasHad(object.encode());

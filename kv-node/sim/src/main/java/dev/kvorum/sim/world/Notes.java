@@ -113,9 +113,15 @@ final class Notes {
     }
 
     boolean hasHad(byte[] end) {
-        return written.reversed().stream()
-                .filter(note -> note.name()[0] == Note.HINT)
-                .map(Note::content)
+        return anyEndsWith(written.reversed().stream().filter(note -> note.name()[0] == Note.HINT), end);
+    }
+
+    boolean has(Note.Range range, byte[] end) {
+        return anyEndsWith(in(range), end);
+    }
+
+    private static boolean anyEndsWith(Stream<Note> notes, byte[] end) {
+        return notes.map(Note::content)
                 .anyMatch(content -> content.length >= end.length
                         && Arrays.equals(content, content.length - end.length, content.length, end, 0, end.length));
     }
