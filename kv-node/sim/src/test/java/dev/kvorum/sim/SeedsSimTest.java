@@ -51,6 +51,7 @@ class SeedsSimTest {
             CONNECTIONS, 66, a read with an unknown outcome closed a connection in the middle of a broken pipeline
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired
             SWARM, 5276, the same for the first manifests on that base
+            SWARM, 8944, the log went on without a base, which had expired beside the manifest of a failed backup
             SWARM, 3677, the checker of messages began before a greeting from the faults had replaced a link
             SWARM, 4995, the checker of messages took the subscriber of a former process for the new one
             SWARM, 5651, the same

@@ -186,7 +186,9 @@ final class PointChecker {
             noteSets(agreed.after());
         }
         LogChange change = agreed.entry().command() instanceof Command.ChangeTheLog(LogChange it) ? it : null;
-        if (before.bases().isSound() && !after.bases().isSound() && !isRewritten) {
+        Baseline base = before.bases().newest();
+        boolean losesBase = base != null && agreed.after().jobs().condemned().contains(base.backup());
+        if (before.bases().isSound() && !after.bases().isSound() && !isRewritten && !losesBase) {
             requireCause(change, agreed.before());
         }
 

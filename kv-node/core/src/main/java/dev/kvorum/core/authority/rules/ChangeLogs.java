@@ -97,6 +97,7 @@ final class ChangeLogs {
         if (!is.isEmpty() && !was.equals(is)) {
             log.onBackupBegun(is);
         }
+        log.onCondemned(draft.jobs.condemned());
     }
 
     private record Cluster(StateDraft draft) implements ChangeLogDraft.Cluster {

@@ -343,4 +343,12 @@ public final class ChangeLogDraft {
                 ? new Bases(true, null, bases.running(), 0)
                 : new Bases(bases.isSound(), null, bases.newest(), bases.bytesSince());
     }
+
+    /** The base can go if the store has a newer backup whose job has failed, and which is thus no base itself. */
+    public void onCondemned(List<String> backups) {
+        Baseline newest = bases.newest();
+        if (newest != null && backups.contains(newest.backup())) {
+            breakOff("backup " + newest.backup() + ", on which the log built, is being deleted");
+        }
+    }
 }
