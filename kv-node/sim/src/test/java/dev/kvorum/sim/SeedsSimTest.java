@@ -52,6 +52,7 @@ class SeedsSimTest {
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired
             SWARM, 5276, the same for the first manifests on that base
             SWARM, 8944, the log went on without a base, which had expired beside the manifest of a failed backup
+            SWARM, 9289, the checker of gaps counted a recording from before the log was switched off
             SWARM, 3677, the checker of messages began before a greeting from the faults had replaced a link
             SWARM, 4995, the checker of messages took the subscriber of a former process for the new one
             SWARM, 5651, the same

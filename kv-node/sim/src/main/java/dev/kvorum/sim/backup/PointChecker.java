@@ -186,6 +186,10 @@ final class PointChecker {
             noteSets(agreed.after());
         }
         LogChange change = agreed.entry().command() instanceof Command.ChangeTheLog(LogChange it) ? it : null;
+        if (!after.settings().isOn()) {
+            // That ends each recording, also of a node that is away and never hears of it.
+            savedUs.clear();
+        }
         Baseline base = before.bases().newest();
         boolean losesBase = base != null && agreed.after().jobs().condemned().contains(base.backup());
         if (before.bases().isSound() && !after.bases().isSound() && !isRewritten && !losesBase) {
