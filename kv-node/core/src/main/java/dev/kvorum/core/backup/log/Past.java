@@ -74,6 +74,20 @@ public record Past(SequencedMap<String, Timeline> timelines) {
                 .orElseGet(() -> new RestoreSource(newest.ref(), null));
     }
 
+    /**
+     * What a rehearsal of {@code latest} reads. It covers the newest backup, also if no point builds on that yet, and
+     * does not fail for what retention may have deleted. Throws {@link BackupFailure}.
+     */
+    public RestoreSource rehearsed(Summary newest) {
+        var alone = new RestoreSource(newest.ref(), null);
+        Timeline timeline = timelines.get(newest.ref().clusterId());
+        if (timeline != null && timeline.mayHaveExpiredWith(newest.heading())) {
+            return alone;
+        }
+        RestoreSource source = latest(newest);
+        return source.backup().equals(newest.ref()) ? source : alone;
+    }
+
     /** Oldest first. */
     public List<Span> spans() {
         List<Span> spans = new ArrayList<>();

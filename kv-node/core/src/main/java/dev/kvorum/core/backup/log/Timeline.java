@@ -185,30 +185,50 @@ public final class Timeline {
      * cannot be restored, because the backup alone would silently bring older data back.
      */
     public Optional<Plan> after(Heading backup) {
-        PointName newest = last(name -> name.base() != null).orElse(null);
+        PointName newest = newestAfter(backup).orElse(null);
         if (newest == null) {
             return Optional.empty();
         }
-        String base = Objects.requireNonNull(newest.base()).backup();
-        if (!base.equals(backup.ref().id()) && newest.timeMs() <= backup.beganMs()) {
-            return Optional.empty();
-        }
-        if (mayHaveExpired(newest) && isOlder(base, backup, newest)) {
-            return Optional.empty();
+        if (mayHaveExpiredWith(backup)) {
+            throw passedOver(newest, backup);
         }
         return Optional.of(latest().orElseThrow(() -> new BackupFailure(
                 BackupFailure.Code.FILE_MISSING,
-                "backup " + base + ", on which the change log builds, is missing from the store; "
+                "backup " + backupOf(newest) + ", on which the change log builds, is missing from the store; "
                         + lastGoodBefore(newest.sequence()))));
     }
 
+    private Optional<PointName> newestAfter(Heading backup) {
+        return last(name -> name.base() != null)
+                .filter(name -> backupOf(name).equals(backup.ref().id()) || name.timeMs() > backup.beganMs());
+    }
+
+    private static String backupOf(PointName point) {
+        return Objects.requireNonNull(point.base()).backup();
+    }
+
     /**
-     * Retention may delete a base, or the first manifests on it, as soon as the next backup completes, and so before a
-     * point builds on that.
+     * Whether the newest point is later than the newest backup, but has lost an older base or the first manifests on
+     * it. Retention may delete those as soon as that backup completes, and so before a point builds on it. A listing
+     * does not tell that from damage.
      */
-    private boolean mayHaveExpired(PointName point) {
-        long missing = cutOff.getOrDefault(point.sequence(), 0L);
-        return !isRestorable(point) && missing < names.getFirst().sequence();
+    boolean mayHaveExpiredWith(Heading backup) {
+        return newestAfter(backup)
+                .filter(point -> !isRestorable(point) && isOlder(backupOf(point), backup, point))
+                .filter(point -> cutOff.getOrDefault(point.sequence(), 0L)
+                        < names.getFirst().sequence())
+                .isPresent();
+    }
+
+    private BackupFailure passedOver(PointName point, Heading backup) {
+        Long manifest = cutOff.get(point.sequence());
+        String lost = manifest == null ? "backup " + backupOf(point) : "manifest " + manifest + " of the change log";
+        return new BackupFailure(
+                BackupFailure.Code.FILE_MISSING,
+                "the newest point, " + Instant.ofEpochMilli(point.timeMs()) + ", needs " + lost
+                        + ", which has expired or is missing from the store; the newest backup may lack the changes"
+                        + " since " + Instant.ofEpochMilli(backup.beganMs()) + ", so to accept that, name its id: "
+                        + backup.ref().id());
     }
 
     /** Ids tell only the second. A base whose id is later than its own point has got that from a wrong clock. */

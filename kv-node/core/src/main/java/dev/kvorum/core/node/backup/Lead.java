@@ -200,11 +200,7 @@ final class Lead {
             return past.at(atMs);
         }
         Summary newest = shelf.resolve(job().order(), lineage());
-        RestoreSource source = past.latest(newest);
-        // A rehearsal must cover the newest backup, also if no point builds on it yet.
-        return job().kind() == Kind.REHEARSAL && !source.backup().equals(newest.ref())
-                ? new RestoreSource(newest.ref(), null)
-                : source;
+        return job().kind() == Kind.REHEARSAL ? past.rehearsed(newest) : past.latest(newest);
     }
 
     private void check(long basis, Supplier<RestoreSource> choice) {

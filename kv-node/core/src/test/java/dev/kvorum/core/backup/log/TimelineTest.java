@@ -12,7 +12,9 @@ import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.restore.BackupChoice;
 import dev.kvorum.core.ring.Bootstrap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Which point a time means, in one log and across the clusters under a prefix. */
@@ -64,16 +66,26 @@ class TimelineTest {
     }
 
     @Test
-    void theNewestBackupCountsIfRetentionHasOvertakenTheFirstPointOnIt() {
+    void onlyARehearsalPassesOverNewerPointsThatRetentionMayHaveOvertaken() {
         Logs expired = new Logs("a", 0).base().points(3).base();
-        expired.backups.removeFirst();
+        String base = expired.backups.removeFirst().ref().id();
         Logs pruned = new Logs("a", 0).base().points(3).base().without(1);
         Logs damaged = new Logs("a", 0).base().points(3).base().without(3);
-        var newest = expired.backups.getLast().heading();
+        var alone = new RestoreSource(expired.backups.getLast().ref(), null);
 
-        assertThat(expired.timeline().after(newest)).isEmpty();
-        assertThat(pruned.timeline().after(newest)).isEmpty();
-        assertFails(() -> damaged.timeline().after(newest), Code.FILE_MISSING, "manifest 3");
+        assertFails(
+                () -> search(OptionalLong.empty(), expired),
+                Code.FILE_MISSING,
+                "the newest point, 1970-01-01T00:00:05Z, needs backup " + base + ", which has expired or is missing");
+        assertFails(() -> search(OptionalLong.empty(), pruned), Code.FILE_MISSING, "needs manifest 1 of");
+        assertFails(
+                () -> search(OptionalLong.empty(), pruned),
+                Code.FILE_MISSING,
+                "since 1970-01-01T00:00:04Z, so to accept that, name its id: "
+                        + alone.backup().id());
+        assertThat(rehearsed(expired)).isEqualTo(alone);
+        assertThat(rehearsed(pruned)).isEqualTo(alone);
+        assertFails(() -> rehearsed(damaged), Code.FILE_MISSING, "manifest 3");
     }
 
     @Test
@@ -141,6 +153,10 @@ class TimelineTest {
         var state = new ChangeLog(
                 idle.settings(), 0, 0, 99, idle.coverage(), idle.bases(), null, null, idle.tail(), idle.trouble());
         return Past.of(new Lineage("a", null), Logs.catalogue(log), Logs.listing(log), state, keptSinceMs);
+    }
+
+    private static RestoreSource rehearsed(Logs log) {
+        return new Past(new TreeMap<>(Map.of("a", log.timeline()))).rehearsed(log.backups.getLast());
     }
 
     private static RestoreSource search(OptionalLong atMs, Logs... logs) {

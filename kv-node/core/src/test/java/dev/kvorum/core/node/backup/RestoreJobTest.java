@@ -7,6 +7,7 @@ import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.rules.Cluster;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.job.Findings;
@@ -73,6 +74,18 @@ class RestoreJobTest {
 
         assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
         assertThat(read).extracting(RestoreSource::point).containsOnly(new PointRef(1, 5_000));
+    }
+
+    @Test
+    void aRestoreToTheLatestPointDoesNotTakeAnOlderBackupInstead() {
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        var gone = new Baseline(BackupRef.idAt(0, 0), 1);
+        nodes.logs.put(Cluster.ID, List.of(new PointName(1, 9_000_000, gone, PointName.Link.BEGINS, false, 0)));
+
+        Job job = nodes.run(restoreAt(JobOrder.ANY_TIME));
+
+        assertThat(job.phase()).isEqualTo(Job.Phase.FAILED);
+        assertThat(job.setback().message()).contains("02:30:00Z", gone.backup()).endsWith(backup);
     }
 
     @Test
