@@ -61,7 +61,7 @@ class UndoIT {
         JsonObject job = restore(backup, bucket, "'into':'" + copy + "'");
 
         assertThat(job.getLong("keys")).isEqualTo(2 * 8 + 16);
-        assertThat(job.getString("note")).isEqualTo("1 function libraries were restored");
+        assertThat(job.getString("note")).isEqualTo("1 function library was restored");
         assertThat(content(copy)).isEqualTo(before);
         JsonObject settings = settings(bucket).put("name", copy);
         settings.remove("database");
@@ -92,7 +92,7 @@ class UndoIT {
         assertThat(restore(backup, "shop", "'existing':'keep'").getString("note"))
                 .startsWith("NOT all data is back: 3 keys exist already, and were kept, and 2 of them differ")
                 .contains("'queue' in database 3", "'a%27%0a%3b" + "x".repeat(30) + "'...", "--into", "--overwrite")
-                .contains("2 function libraries were not restored", "1 function libraries were restored")
+                .contains("2 function libraries were not restored", "1 function library was restored")
                 .contains("'kept' (the bucket has other code", "'clashing' (another library has")
                 .doesNotContain("'same'");
 
@@ -104,7 +104,7 @@ class UndoIT {
         JsonObject unfit = site.admin.job("POST", "restores", json("'bucket':'shop','into':'led'"));
         assertThat(unfit.getString("phase")).isEqualTo("partial");
         assertThat(unfit.getJsonObject("cause").getString("message"))
-                .contains("1 keys do not fit", "'queue' in database 3 (", "(the bucket has no scripts)");
+                .contains("1 key does not fit", "'queue' in database 3 (", "(the bucket has no scripts)");
     }
 
     @ParameterizedTest
@@ -170,7 +170,7 @@ class UndoIT {
         JsonObject job = restore(backup, "gone", "'into':'back'");
 
         assertThat(job.getLong("keys")).isOne();
-        assertThat(job.getString("note")).isEqualTo("1 keys have expired since, and were not restored");
+        assertThat(job.getString("note")).isEqualTo("1 key has expired since, and was not restored");
         assertThat(settings("back").getInteger("maxPairBytes")).isEqualTo(20_000);
     }
 

@@ -34,7 +34,7 @@ final class RestoreResult {
 
     private Setback toSetback() {
         boolean isEmpty = job.tally().keys() + kept + count(Kind.UNFIT) + count(Kind.EXPIRED) == 0;
-        tell(Kind.UNFIT, "keys do not fit the bucket");
+        tell(Kind.UNFIT, "key does not fit the bucket", "keys do not fit the bucket");
         tellOfKeptKeys();
         if (isEmpty) {
             String prefix = keys.prefix().isEmpty() ? "" : " with the prefix " + keys.prefix();
@@ -43,10 +43,14 @@ final class RestoreResult {
         } else if (isOfLatestBackup()) {
             parts.add("this is the latest backup, so if it was taken after the mistake, " + EARLIER);
         }
-        tell(Kind.EXPIRED, "keys have expired since, and were not restored");
-        tell(Kind.FLATTENED, "keys had siblings, of which this bucket takes only the newest");
-        tell(Kind.LIBRARY_SKIPPED, "function libraries were not restored");
-        tell(Kind.LIBRARY_LOADED, "function libraries were restored");
+        tell(
+                Kind.EXPIRED,
+                "key has expired since, and was not restored",
+                "keys have expired since, and were not restored");
+        String siblings = " had siblings, of which this bucket takes only the newest";
+        tell(Kind.FLATTENED, "key" + siblings, "keys" + siblings);
+        tell(Kind.LIBRARY_SKIPPED, "function library was not restored", "function libraries were not restored");
+        tell(Kind.LIBRARY_LOADED, "function library was restored", "function libraries were restored");
         if (!isEmpty && (keys.overwrites() || keys.into().equals(keys.bucket()))) {
             parts.add("keys that the backup lacks were not deleted");
         }
@@ -56,11 +60,15 @@ final class RestoreResult {
     private void tellOfKeptKeys() {
         Finding different = findings.of(Kind.DIFFERENT);
         if (different.count() > 0) {
-            parts.add("NOT all data is back: " + kept + " keys exist already, and were kept, and " + different.count()
-                    + " of them differ from the backup" + examples(different));
+            String found = kept == 1
+                    ? "1 key exists already, and was kept, and it differs"
+                    : kept + " keys exist already, and were kept, and "
+                            + counted(different.count(), "of them differs", "of them differ");
+            parts.add("NOT all data is back: " + found + " from the backup" + examples(different));
             parts.add("restore --into a new bucket, or stop the writers and add --overwrite");
         } else if (kept > 0) {
-            parts.add(kept + " keys exist already, with the same values");
+            parts.add(counted(
+                    kept, "key exists already, with the same value", "keys exist already, with the same values"));
         }
     }
 
@@ -71,10 +79,14 @@ final class RestoreResult {
                 && order.atMs().isEmpty();
     }
 
-    private void tell(Kind kind, String what) {
+    private void tell(Kind kind, String ofOne, String ofMany) {
         if (count(kind) > 0) {
-            parts.add(count(kind) + " " + what + examples(findings.of(kind)));
+            parts.add(counted(count(kind), ofOne, ofMany) + examples(findings.of(kind)));
         }
+    }
+
+    private static String counted(long count, String ofOne, String ofMany) {
+        return count + " " + (count == 1 ? ofOne : ofMany);
     }
 
     private long count(Kind kind) {
