@@ -23,6 +23,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 
 /** Moves pieces and hash lists between the node's disk and the store, with their encryption and checksums. */
@@ -37,9 +38,16 @@ final class Carrier {
 
     private final Map<String, Encryption> keys = new HashMap<>();
 
+    /** The name and fingerprint of each key. */
+    private final Set<String> descriptions = new TreeSet<>();
+
     Carrier(BackupStore store, Map<String, EncryptionKey> named) {
         this.store = store;
-        named.values().stream().map(Encryption::new).forEach(key -> keys.put(key.id(), key));
+        named.forEach((name, secret) -> {
+            var key = new Encryption(secret);
+            keys.put(key.id(), key);
+            descriptions.add(name + " (" + key.id() + ")");
+        });
         this.keyId = keyId(named);
     }
 
@@ -95,12 +103,12 @@ final class Carrier {
 
     void requireKey(ListedFile file) {
         if (!file.keyId().isEmpty() && !keys.containsKey(file.keyId())) {
-            String given = keys.isEmpty()
-                    ? "no encryption key is given"
-                    : "the given keys are " + new TreeSet<>(keys.keySet());
+            String given =
+                    keys.isEmpty() ? "the node has no key" : "the node has only " + String.join(", ", descriptions);
             throw new BackupFailure(
                     BackupFailure.Code.WRONG_KEY,
-                    file.name() + " is encrypted with the key of fingerprint " + file.keyId() + ", but " + given);
+                    file.name() + " needs the encryption key with the fingerprint " + file.keyId()
+                            + "; add the key that was current when the file was written, under any name; " + given);
         }
     }
 

@@ -52,11 +52,12 @@ final class ShardLoad {
 
     /** Blocks until all its threads have ended, and throws the first failure. */
     void run(Archive archive) throws Exception {
+        // This comes first, so that a missing key shows before thousands of the log's manifests are read.
+        long chainBytes = archive.check(share.backup());
         PointRef ref = share.source().point();
         LoggedPoint point = ref == null ? null : archive.point(share.backup(), ref, _ -> goesOn());
         Manifest manifest = point == null ? archive.manifest(share.backup()) : point.manifest();
         share.requireFit(manifest);
-        long chainBytes = archive.check(share.backup());
         if (point != null) {
             point.check();
         }

@@ -6,10 +6,13 @@ import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.keys.backup.Times;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -69,7 +72,7 @@ class PointRestoreIT {
     private static void restoreAsOneNode(Path directory, BackupSite site, String good, List<String> before)
             throws Exception {
         Path keys = directory.resolve("other-keys");
-        BackupSite.writeKeys(keys, "directory: " + site.store, BackupSite.KEY);
+        BackupSite.writeKeys(keys, "directory: " + site.store, "8".repeat(64));
         try (var nodes = new LoopbackNodes(directory.resolve("second"), Map.of("KV_NODE_KEYS", keys.toString()), 1);
                 var admin = new Administrator(nodes)) {
             nodes.buckets.add(BucketSettings.shardedRedis("redis"));
@@ -78,11 +81,8 @@ class PointRestoreIT {
             assertThat(latest.getString("point")).isGreaterThan(good);
             nodes.buckets.addAll(
                     List.of(BucketSettings.shardedRedis("undone"), BucketSettings.shardedRedis("present")));
-            await(
-                    admin,
-                    "load",
-                    JsonObject.of("founding", nodes.document("second", 8).put("origin", latest)),
-                    "loaded");
+            loadOnceTheOldKeyIsAdded(
+                    nodes, admin, keys, nodes.document("second", 8).put("origin", latest));
             nodes.restart(0);
 
             JsonObject origin =
@@ -107,6 +107,23 @@ class PointRestoreIT {
                     .isEqualTo(good);
             assertThat(ask(nodes, "ancestral", READS)).isEqualTo(before);
         }
+    }
+
+    private static void loadOnceTheOldKeyIsAdded(
+            LoopbackNodes nodes, Administrator admin, Path keys, JsonObject document) throws IOException {
+        admin.ask(0, "POST", "cluster/load", JsonObject.of("founding", document).encode());
+        Supplier<JsonObject> status = () -> admin.get(0, "node").getJsonObject("restore");
+        LoopbackNodes.awaitTrue("the load names a cause", () -> status.get().getValue("cause") != null);
+        JsonObject cause = status.get().getJsonObject("cause");
+        assertThat(cause.getString("code")).isEqualTo("wrong_key");
+        assertThat(cause.getString("message"))
+                .matches("first/\\S+ needs the encryption key with the fingerprint \\w{16}; add the key .*;"
+                        + " the node has only current \\(\\w{16}\\)");
+
+        Files.writeString(keys.resolve("backup-key-old"), BackupSite.KEY);
+        nodes.server(0).config().doors().keyring().reread();
+        LoopbackNodes.awaitTrue(
+                "the load goes on", () -> status.get().getString("phase").equals("loaded"));
     }
 
     private static void assertDamageIsNoticedAndLeftBehind(BackupSite site) throws Exception {
