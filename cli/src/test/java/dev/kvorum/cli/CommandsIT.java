@@ -258,6 +258,16 @@ final class CommandsIT {
     }
 
     @Test
+    void aJobThatANodeHasRefusedFailsWithItsSentenceAlone() throws Exception {
+        kube.has(
+                "kvbackups_n",
+                "{'kind':'KVBackup','status':{'phase':'Failed','conditions':[{'type':'Complete','message':"
+                        + "'10.0.0.7:9600/admin/v1/backups answered 404: there is no bucket b; declare it'}]}}");
+
+        assertThat(kube.run("backup now --name=n").err()).endsWith("\nkvorum: there is no bucket b; declare it\n");
+    }
+
+    @Test
     void aRestoreDoesNotCallWhatItHasReadTheSizeOfItsKeys() {
         kube.answers.put("DELETE /admin/v1/jobs/j", "200 {'kind':'restore','phase':'completed','keys':3,'bytes':9}");
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Begins a backup, rehearsal, restore or deletion, and follows it to its end. The exit code is 1 if the job fails or
@@ -21,6 +22,9 @@ import java.util.function.Supplier;
 abstract class JobCommand extends Subcommand {
 
     private static final int MAX_SILENT_LOOKS = 30;
+
+    /** What the operator puts before the sentence with which a node has refused a job. */
+    private static final Pattern REFUSAL = Pattern.compile("^\\S+/admin/v1/\\S+ answered 4\\d\\d: ");
 
     /** A name under which the cluster recognises a repeated request. */
     static String newName() {
@@ -64,7 +68,9 @@ abstract class JobCommand extends Subcommand {
         if (complete.isObject() && !phase.equals("completed")) {
             job.putObject("cause")
                     .put("code", Json.text(complete, "reason"))
-                    .put("message", Json.text(complete, "message"));
+                    .put(
+                            "message",
+                            REFUSAL.matcher(Json.text(complete, "message")).replaceFirst(""));
         }
         String[] told = Json.text(complete, "message").split(" keys: ", 2);
         if (phase.equals("completed") && told.length == 2) {
@@ -139,7 +145,8 @@ abstract class JobCommand extends Subcommand {
 
     /** A restore counts all that the nodes have read to find its keys, which may be far more than their size. */
     private static String amounts(JsonNode job) {
-        String keys = job.path("keys").asLong() + " keys";
+        long count = job.path("keys").asLong();
+        String keys = count + (count == 1 ? " key" : " keys");
         String bytes = Text.bytes(job.path("bytes").asLong());
         return Json.text(job, "kind").equals("restore")
                 ? keys + " (the nodes have read " + bytes + ")"
