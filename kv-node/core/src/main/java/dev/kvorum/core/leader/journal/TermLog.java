@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.state.ChangeRecorder;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
+import java.util.TreeMap;
 import java.util.function.LongPredicate;
 
 /**
@@ -22,6 +23,11 @@ public final class TermLog {
     private final Rounds rounds;
     private final ChangeRecorder recorder;
     private final ArrayDeque<Committed> committed = new ArrayDeque<>(0);
+
+    /** The latest mark of each bucket number that this term has decided or adopted. */
+    private final TreeMap<Integer, LoggedMark> marks = new TreeMap<>();
+
+    private long markedInterval;
     private long session;
     private long adoptedInterval;
     private long adoptedTime;
@@ -113,8 +119,14 @@ public final class TermLog {
         if (round.number > 1) {
             recorder.recordFlush(round.interval, bucket);
         }
-        var entry = new LoggedMark(bucket, leadership.slots, revision);
-        recorder.record(intervalOf(round), entry.key(), entry.object());
+        var mark = new LoggedMark(bucket, leadership.slots, revision);
+        marks.put(bucket, mark);
+        markedInterval = intervalOf(round);
+        recordMark(mark);
+    }
+
+    private void recordMark(LoggedMark mark) {
+        recorder.record(markedInterval, mark.key(), mark.object());
     }
 
     /** Rule P2: an object of a staged change. A later term may have deleted a chunk, but then no round follows. */
@@ -135,11 +147,16 @@ public final class TermLog {
         awaitedRound = rounds.sent() + 1;
     }
 
-    /** Rule P8: what this term has decided so far is not recorded, so the replicas must get it as copies. */
+    /**
+     * Rule P8: what this term has decided so far is not recorded, so the replicas must get it as copies. They get no
+     * marks, so the term records those again, and reports no interval before the last of them.
+     */
     void onOrder(Publishing publishing) {
         if (session != recorder.session()) {
             session = recorder.session();
             unrecordedRound = rounds.sent() == 0 ? 0 : rounds.sent() + 1;
+            marks.values().forEach(this::recordMark);
+            firstInterval = Math.max(firstInterval, markedInterval);
         }
         if (recorder.closing(leadership.shard) != 0) {
             if (rounds.published() < unrecordedRound) {
