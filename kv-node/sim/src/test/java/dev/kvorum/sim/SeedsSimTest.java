@@ -49,6 +49,9 @@ class SeedsSimTest {
             PAUSE, 595, the same
             CLOCK, 863, the same
             CONNECTIONS, 66, a read with an unknown outcome closed a connection in the middle of a broken pipeline
+            POINTS, 904, a flush was in no point, because its leader had just dropped its records
+            POINTS, 1216, the same
+            POINTS, 1651, a new leader answered a waiting question with a commit that had no interval yet
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired
             SWARM, 5276, the same for the first manifests on that base
             SWARM, 8944, the log went on without a base, which had expired beside the manifest of a failed backup

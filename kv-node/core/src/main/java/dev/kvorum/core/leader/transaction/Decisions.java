@@ -42,7 +42,13 @@ final class Decisions {
 
         final Retry retry = new Retry();
 
-        /** Of the change log; known once the round is decided. */
+        /**
+         * Rule T6. The round's number would say so too early: a new term answers the questions that have waited for its
+         * first round before the decisions hear of that round, and get their interval.
+         */
+        boolean isDecided;
+
+        /** Of the change log. */
         long interval;
 
         Decision(AttemptId attempt, Key key, long round) {
@@ -95,16 +101,12 @@ final class Decisions {
     }
 
     void onDecided() {
-        while (!undecided.isEmpty() && isDecided(undecided.element())) {
+        while (!undecided.isEmpty() && undecided.element().round <= journal.decided()) {
             Decision decision = undecided.remove();
+            decision.isDecided = true;
             decision.interval = journal.log.decidedInterval();
             send(decision);
         }
-    }
-
-    /** Rule T6. */
-    private boolean isDecided(Decision decision) {
-        return decision.round <= journal.decided();
     }
 
     private void send(Decision decision) {
@@ -140,7 +142,7 @@ final class Decisions {
     /** A participant has asked, and so has missed the commit if there is one. */
     void onAsked(AttemptId attempt) {
         Decision decision = open.get(attempt);
-        if (decision != null && isDecided(decision)) {
+        if (decision != null && decision.isDecided) {
             send(decision);
         }
     }
@@ -150,7 +152,7 @@ final class Decisions {
             return;
         }
         for (Decision decision : open.values()) {
-            if (isDecided(decision) && decision.retry.fires(here.nowMs())) {
+            if (decision.isDecided && decision.retry.fires(here.nowMs())) {
                 send(decision);
             }
         }
