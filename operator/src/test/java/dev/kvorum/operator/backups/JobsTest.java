@@ -199,6 +199,15 @@ class JobsTest {
     }
 
     @Test
+    void aRestoreOfAMomentThatNoLogHasDoesNotWait() {
+        ground.jobs.refuse("no_point");
+        demo.askRestore("");
+        ground.runUntilIdle();
+
+        assertThat(demo.restore()).isEqualTo("FAILED AuthorityRefused");
+    }
+
+    @Test
     void pausedAndOldClustersGetNoJob() {
         ground.change("paused: true");
         demo.askBackup("now");

@@ -141,9 +141,12 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
         return in(status().map(JobStatus::phase).orElse(Phase.WAITING), why, now);
     }
 
-    /** A restore whose bucket is refused as unknown fails, so that it does not start by surprise months later. */
+    /**
+     * A restore without its bucket or point fails, so that it neither holds up the jobs behind it nor starts by surprise
+     * months later.
+     */
     public JobStatus refused(NodeAdminException e, Instant now) {
-        boolean mayPass = !e.isMalformed() && !e.code().equals("bucket_unknown");
+        boolean mayPass = !e.isMalformed() && !e.code().matches("bucket_unknown|no_point");
         return in(mayPass ? Phase.WAITING : Phase.FAILED, Remark.of(e), now);
     }
 
