@@ -83,7 +83,10 @@ final class Convergence {
         });
     }
 
-    /** A sweep that has read the key just before its last write is followed by a rest of 1 ms for 32 bytes. */
+    /**
+     * A sweep that has read the key just before its last write goes on to its end, and is followed by a rest of 1 ms for
+     * 32 bytes, and by the next sweep. With the simulator's small pages, a throttled sweep takes nearly as long as that.
+     */
     private long sweepUs(Key key) {
         return voters.apply(key).stream()
                         .mapToLong(node -> node.disk().contents().values().stream()
@@ -92,7 +95,7 @@ final class Convergence {
                         .max()
                         .orElse(0)
                 / 32
-                * 1_000;
+                * 3_000;
     }
 
     /**

@@ -58,6 +58,7 @@ public final class Backups {
     private long outageUntilUs;
     private Code outage = Code.STORE_UNAVAILABLE;
     private long healedUs = Long.MAX_VALUE;
+    private long sparedFromUs = Long.MAX_VALUE;
     private boolean isOver;
     private boolean hasBegun;
 
@@ -155,7 +156,12 @@ public final class Backups {
     }
 
     private boolean isHealed() {
-        return nowUs() >= healedUs;
+        return nowUs() >= Math.min(healedUs, sparedFromUs);
+    }
+
+    /** From this time, and until the next call, the store works and the person does nothing. */
+    void spareFrom(long us) {
+        sparedFromUs = us;
     }
 
     boolean isOver() {

@@ -124,7 +124,10 @@ public final class PointRun {
             backups.begin();
             world.network().becomeCalm();
             settings = new LogSettings(intervalMs, "first");
+            // With bad luck, the person cancels each base, or the store fails it.
+            backups.spareFrom(world.schedule().nowUs() + LIMIT_US / 4);
             awaitPoint("the first point is made");
+            backups.spareFrom(Long.MAX_VALUE);
             world.network().becomeRough();
         }
     }
