@@ -30,8 +30,10 @@ final class Subject {
     private static final String VALKEY = "valkey";
     private static final String OPEN = "open";
     private static final String QUORUM = "quorum";
+    private static final String ONE_SLOT = "oneSlot";
     private static final String UNLOGGED = "unlogged";
     private static final String ETCD = "etcd";
+    private static final List<String> VARIANTS = List.of(OPEN, QUORUM, ONE_SLOT, UNLOGGED);
     private static final List<String> TARGETS = List.of("kvorum", "redis", "redis-fsync", "etcd", "cassandra", VALKEY);
     private static final List<String> LIBRARIES = List.of("vertx-redis", "jedis", "jedis-pipeline");
     static final int LEAST_NODES = 3;
@@ -114,11 +116,11 @@ final class Subject {
 
     @Option(
             names = "--against",
-            paramLabel = "JAR|valkey|etcd|open|quorum|unlogged",
+            paramLabel = "JAR|valkey|etcd|open|quorum|oneSlot|unlogged",
             description =
                     "also starts a cluster from this server jar of another build, Valkey or etcd, measures both in"
                             + " turn, and prints ratios; open, quorum and unlogged are this build without --closed,"
-                            + " --leader or --change-log")
+                            + " --leader or --change-log, and oneSlot is this build with --redis oneSlot")
     private @Nullable Path against;
 
     @Option(
@@ -151,6 +153,7 @@ final class Subject {
         require(!isClosed || startsKvorum(), "--closed is only for Kvorum nodes that the bench starts");
         require(!isClosed || (library == null && !isCold), "--closed takes neither --library nor --cold");
         require(isLed() || !isAgainst(QUORUM), "--against quorum needs --leader");
+        require(bucket() == Kind.CROSS_SLOT || !isAgainst(ONE_SLOT), "--against oneSlot needs --redis crossSlot");
         require(!isLed() || startsKvorum(), bucketOption() + " is only for Kvorum nodes that the bench starts");
         require(
                 !isLed() || (!isClosed && !isCold && readLevel() == ReadLevel.QUORUM),
@@ -225,8 +228,8 @@ final class Subject {
     void checkOtherJar() {
         require(
                 against == null || !isAgainstJar() || Files.isRegularFile(against),
-                "--against takes valkey, etcd, open, quorum, unlogged or a server's jar, and there is no file at "
-                        + against);
+                "--against takes valkey, etcd, " + String.join(", ", VARIANTS)
+                        + " or a server's jar, and there is no file at " + against);
     }
 
     void checkFailingLogins() {
@@ -306,7 +309,7 @@ final class Subject {
     private Kind bucket() {
         return switch (redis) {
             case null -> isLeader ? Kind.LEADER : Kind.QUORUM;
-            case "oneSlot" -> Kind.ONE_SLOT;
+            case ONE_SLOT -> Kind.ONE_SLOT;
             case "crossSlot" -> Kind.CROSS_SLOT;
             default -> throw new IllegalArgumentException("--redis takes oneSlot or crossSlot, not \"" + redis + '"');
         };
@@ -346,11 +349,18 @@ final class Subject {
 
     KvorumCluster startOtherBuild() {
         if (!isAgainstJar()) {
-            return KvorumCluster.startSecond(shape(home()), isAgainst(UNLOGGED) ? bucket() : Kind.QUORUM);
+            return KvorumCluster.startSecond(shape(home()), otherBucket());
         }
         int size = Objects.requireNonNullElse(nodes, LEAST_NODES);
         var other = new KvorumCluster.Shape(Objects.requireNonNull(against), size, loops, read, hasDefaultJit);
         return KvorumCluster.startSecond(other.in(delays()), bucket());
+    }
+
+    Kind otherBucket() {
+        if (isAgainst(ONE_SLOT)) {
+            return Kind.ONE_SLOT;
+        }
+        return isAgainst(QUORUM) ? Kind.QUORUM : bucket();
     }
 
     String otherName() {
@@ -441,11 +451,7 @@ final class Subject {
     }
 
     private boolean isAgainstJar() {
-        return against != null
-                && !isAgainstOtherStore()
-                && !isAgainst(OPEN)
-                && !isAgainst(QUORUM)
-                && !isAgainst(UNLOGGED);
+        return against != null && !isAgainstOtherStore() && VARIANTS.stream().noneMatch(this::isAgainst);
     }
 
     /** The connections of the Java client to each node; 0 if it is not used. */

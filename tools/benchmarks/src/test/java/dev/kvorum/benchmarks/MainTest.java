@@ -7,8 +7,13 @@ import dev.kvorum.benchmarks.load.Operation;
 import dev.kvorum.benchmarks.load.Workload;
 import dev.kvorum.benchmarks.servers.KvorumCluster.Shape;
 import dev.kvorum.benchmarks.servers.Zones;
+import dev.kvorum.core.ring.Traffic.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +65,7 @@ class MainTest {
             --target valkey --overload 2                | --overload takes no --http
             --against open                              | --against open needs --closed
             --against quorum                            | --against quorum needs --leader
+            --leader --against oneSlot                  | --against oneSlot needs --redis crossSlot
             --closed --leader                           | --leader takes no --closed
             --closed --server 127.0.0.1:1               | --closed is only for Kvorum nodes that the bench starts
             --closed --library jedis                    | --closed takes neither
@@ -105,6 +111,37 @@ class MainTest {
         assertThat(main.subject().name()).isEqualTo(target);
         assertThat(main.subject().nameOf(Operation.GET)).isEqualTo(read);
         assertThat(main.subject().nameOf(Operation.PUT)).isEqualTo("put");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --closed --against open                             | QUORUM
+            --leader --against quorum                           | QUORUM
+            --redis crossSlot --against oneSlot                 | ONE_SLOT
+            --redis crossSlot --change-log --against unlogged   | CROSS_SLOT
+            """)
+    void theOtherClusterDiffersOnlyInWhatIsCompared(String arguments, Kind bucket) {
+        Main main = parse(arguments);
+        main.check();
+        main.subject().checkOtherJar();
+
+        assertThat(main.subject().otherBucket()).isEqualTo(bucket);
+    }
+
+    @Test
+    void everyCommandOfThePageOnPerformanceIsAccepted() throws IOException {
+        String page = Files.readString(Path.of("../../docs/performance.md"));
+        List<String> commands = Pattern.compile("\\./kvorum bench ([^`\\n]+)")
+                .matcher(page)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+
+        assertThat(commands).isNotEmpty().allSatisfy(arguments -> {
+            Main main = parse(arguments);
+            main.check();
+            main.subject().checkOtherJar();
+        });
     }
 
     @Test
