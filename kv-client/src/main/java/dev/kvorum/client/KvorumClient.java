@@ -98,7 +98,7 @@ public final class KvorumClient implements AutoCloseable {
 
     /**
      * Gives access to the user's default bucket as Redis clients see it: one value per key, and no versions. Without
-     * credentials, that is the bucket {@code default}.
+     * credentials, that is the bucket with {@code database: 0}, or else {@code default}.
      */
     public PlainBucket plain() {
         return new PlainBucket(loop, null, timeoutMs, null);
