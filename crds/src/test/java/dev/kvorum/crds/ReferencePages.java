@@ -36,12 +36,20 @@ final class ReferencePages {
 
             ## Annotations for volumes
 
-            Each applies while it has any value but `false`. It can be set before upgrading the operator and its CRDs.
+            Each applies while it has any value but `false`.
 
             | annotation | effect |
             |---|---|
             | `kvorum.dev/keep-volume-sizes` | Existing pools keep their sizes, whatever `size` and `autoGrow` say. |
             | `kvorum.dev/utilization-of-whole-volume` | `storageUtilization` is a share of the whole file system. |
+
+            ## Other annotations
+
+            | annotation | effect |
+            |---|---|
+            | `kvorum.dev/approved-plan` | Approves the plan of that name if `rebalance.approval` is `Manual`. |
+            | `kvorum.dev/delete-buckets` | Deletes unlisted buckets by their IDs, separated by commas. |
+            | `kvorum.dev/replace` | With `true` on a node's PVC, gives that node a new volume. |
             """;
 
     private final StringBuilder page = new StringBuilder();

@@ -26,6 +26,6 @@ class ConditionsReferenceTest {
     private static String reasons() {
         return Arrays.stream(Reason.values())
                 .map(reason -> "| `" + reason.word() + "` | " + reason.meaning() + " |\n")
-                .collect(Collectors.joining("", "| reason | |\n|---|---|\n", ""));
+                .collect(Collectors.joining("", "| reason | meaning |\n|---|---|\n", ""));
     }
 }

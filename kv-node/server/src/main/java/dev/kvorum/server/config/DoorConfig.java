@@ -58,8 +58,8 @@ import org.jspecify.annotations.Nullable;
  *     connections. With {@code false}, one slow node can slow down the clients of all nodes.
  * @param scanScope what {@code SCAN} lists on {@code respPort}. With {@code cluster}, a client that scans all nodes
  *     gets each key once per node. With {@code node}, it gets each key once, but can miss keys while homes move, and a
- *     plain client sees only one node's keys. The single endpoint and buckets with {@code oneSlot} always list the
- *     cluster.
+ *     plain client sees only one node's keys. The single endpoint, and buckets with {@code oneSlot} or {@code
+ *     crossSlot}, always list the cluster.
  * @param infoScope whose counters, clients and memory {@code INFO} shows on the single endpoint: those of the
  *     {@code cluster}, or of the {@code node}. Choose {@code node} if your monitoring scrapes that port of each pod and
  *     adds the figures up. {@code LATENCY HISTOGRAM}, {@code MEMORY STATS} and {@code CONFIG RESETSTAT} follow it. The

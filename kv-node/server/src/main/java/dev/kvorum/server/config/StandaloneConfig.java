@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *     that are missing, and removes none.
  * @param singleServer whether the bucket {@code default} of a standalone node presents itself as a single Redis server,
  *     as a Redis bucket in a cluster does. Otherwise it has 16 databases too, but serves cluster clients, and a bucket
- *     with a {@code database} number takes that database's place. A volume from 0.2.0 is refused.
+ *     with a {@code database} number takes that database's place. A volume whose bucket {@code default} is not a
+ *     Redis bucket is refused.
  * @param shardedRedis whether the bucket {@code default} of a standalone node is a Redis bucket with {@code crossSlot},
  *     which has the behaviour and the limits of a sharded Redis in a cluster. It implies {@code singleServer}. A volume
  *     that was created without this setting is refused.

@@ -83,7 +83,7 @@ public enum Reason {
                     + " Ready is not affected."),
     SINGLE_SHARD_OUTGROWN("A single-shard Redis or a bucket with oneSlot holds more than about 1 GB."
             + " Move its keys to a sharded Redis."),
-    NO_LARGE_SHARD("No node reports a single shard of more than 1 GB. Nodes of 0.3.0 and earlier report no sizes."),
+    NO_LARGE_SHARD("No node reports a single shard of more than 1 GB."),
     RUNNING("The operator is reconciling the cluster."),
     PAUSED_BY_SPEC("spec.paused is true, so the operator changes nothing."),
     VOLUMES_GROWING("PVCs are being expanded, or a StatefulSet is being recreated for their size."),
