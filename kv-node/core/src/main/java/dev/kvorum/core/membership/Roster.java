@@ -81,14 +81,14 @@ final class Roster {
 
     /**
      * Handles the state that a member reports for itself in a packet header. If its incarnation or heartbeat counter is
-     * lower than the one remembered here, the member has restarted. The next packet to it then carries the remembered
-     * values, so that it can continue above them.
+     * lower than the one remembered here, or the same incarnation has another address, the member has restarted. The
+     * next packet to it then carries the remembered values, so that it can continue above them.
      */
     void hearSpeaker(long nowMs, Rumour word, Consumer<? super MembershipEffect> out) {
         hear(nowMs, word, out);
         Peer peer = peers.get(word.subject());
         if (peer != null) {
-            peer.knowsLessOfItself = peer.vitals.newerThan(word.vitals());
+            peer.knowsLessOfItself = peer.vitals.newerThan(word.vitals()) || !peer.profile.equals(word.profile());
         }
     }
 

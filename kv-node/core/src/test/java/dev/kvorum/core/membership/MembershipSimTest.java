@@ -52,6 +52,11 @@ class MembershipSimTest {
     }
 
     @Test
+    void aNodeThatRestartsAtAnotherAddressIsToldOfItsFormerOne() {
+        assertThat(run(2715).convergedMs()).isLessThan(Swarm.HEAL_MS / 2);
+    }
+
+    @Test
     void theSameSeedTellsTheSameStory() {
         for (long seed = 0; seed < 20; seed++) {
             assertThat(run(seed).story())
