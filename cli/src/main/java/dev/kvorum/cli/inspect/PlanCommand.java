@@ -10,6 +10,7 @@ import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -73,13 +74,39 @@ public final class PlanCommand extends Subcommand implements Runnable {
             nodes.addAll(owners);
             return;
         }
+        if (models.stream().map(PlanCommand::stem).distinct().count() < models.size()) {
+            spreadByHand(replicas, owners, models, nodes);
+            return;
+        }
         for (int number = 0; number < replicas; number++) {
             JsonNode model = models.get(number % models.size());
-            String name = Json.text(model, "name").replaceFirst("[0-9]+$", "") + number / models.size();
+            String name = stem(model) + number / models.size();
             nodes.addObject()
                     .put("name", name)
                     .put("zone", Json.text(model, "zone"))
                     .put("weight", model.path("weight").asInt(1));
         }
+    }
+
+    /** Where names do not tell the zone, each zone keeps its first nodes, and new ones are named after the zone. */
+    private static void spreadByHand(int replicas, List<JsonNode> owners, List<JsonNode> models, ArrayNode nodes) {
+        for (int number = 0; number < replicas; number++) {
+            JsonNode model = models.get(number % models.size());
+            String zone = Json.text(model, "zone");
+            int place = number / models.size();
+            nodes.add(owners.stream()
+                    .filter(owner -> Json.text(owner, "zone").equals(zone))
+                    .sorted(Comparator.comparing(owner -> Json.text(owner, "name")))
+                    .skip(place)
+                    .findFirst()
+                    .orElseGet(() -> Json.object()
+                            .put("name", "new-" + zone + "-" + place)
+                            .put("zone", zone)
+                            .put("weight", model.path("weight").asInt(1))));
+        }
+    }
+
+    private static String stem(JsonNode node) {
+        return Json.text(node, "name").replaceFirst("[0-9]+$", "");
     }
 }

@@ -22,7 +22,7 @@ public final class StatusCommand extends ClusterCommand implements Callable<Inte
 
     private static final int MAX_ROWS = 12;
     private static final Set<String> GOOD_IF_FALSE =
-            Set.of("Degraded", "Progressing", "ScalingLimited", "UpdateAvailable", "ShardTooLarge", "Paused", "Asleep");
+            Set.of("Degraded", "Progressing", "ScalingLimited", "UpdateAvailable", "ShardTooLarge", "BackupPrefixShared", "Paused", "Asleep");
 
     @Option(names = "--all", description = "List every node, even if there are more than " + MAX_ROWS + ".")
     boolean listsAll;

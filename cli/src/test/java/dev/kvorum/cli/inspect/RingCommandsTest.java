@@ -18,6 +18,14 @@ class RingCommandsTest {
     }
 
     @Test
+    void nodesWhoseNamesDoNotTellTheirZoneKeepThem() throws Exception {
+        PlanCommand asked = CommandLine.populateCommand(new PlanCommand(), "--replicas", "3");
+        List<JsonNode> owners = List.of(json("{'name':'node-1','zone':'a'}"), json("{'name':'node-2','zone':'b'}"));
+
+        assertThat(asked.target(owners).findValuesAsText("name")).containsExactly("node-1", "node-2", "new-a-1");
+    }
+
+    @Test
     void progressHasABarAndTheTimeLeft() {
         JsonNode now = json("{'change':{'id':'ab','moves':9,'movesLeft':6,'bytesLeft':25000000,'secondsLeft':150}}");
 
