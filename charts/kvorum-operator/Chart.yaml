@@ -6,3 +6,6 @@ version: 0.4.0
 appVersion: 0.4.0
 kubeVersion: ">=1.30.0-0"
 keywords: [key-value, store, database, operator, redis]
+annotations:
+  # Where the images of this release are. `kvorum release --registry` writes its argument here.
+  kvorum.dev/registry: kvorum

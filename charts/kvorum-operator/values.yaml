@@ -10,6 +10,9 @@ imagePullSecrets: []
 # Node image for KVClusters without spec.image. Empty: kvorum/kv-node with the chart's appVersion.
 nodeImage: ""
 
+# amd64 or arm64 if both images have only that CPU architecture, so that their pods ask for it. Empty: any host.
+architecture: ""
+
 # Number of operator pods. One is the leader, and the others are on standby.
 replicas: 2
 

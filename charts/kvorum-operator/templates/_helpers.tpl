@@ -22,6 +22,28 @@
 {{- end -}}
 {{- end -}}
 
+{{- define "kvorum.registry" -}}
+{{- index .Chart.Annotations "kvorum.dev/registry" -}}
+{{- end -}}
+
+{{/* helm upgrade --reuse-values brings the default of a chart without a registry, which must not be pulled. */}}
+{{- define "kvorum.image" -}}
+{{- $repository := .Values.image.repository -}}
+{{- if eq $repository "kvorum/operator" -}}
+{{- $repository = printf "%s/operator" (include "kvorum.registry" .) -}}
+{{- end -}}
+{{- printf "%s:%s" $repository (default .Chart.AppVersion .Values.image.tag) -}}
+{{- end -}}
+
+{{/* An architecture in nodeSelector wins, because those hosts may emulate another. */}}
+{{- define "kvorum.nodeSelector" -}}
+{{- $selector := deepCopy (default dict .Values.nodeSelector) -}}
+{{- with .Values.architecture -}}
+{{- $selector = merge $selector (dict "kubernetes.io/arch" .) -}}
+{{- end -}}
+{{- with $selector -}}{{- toYaml . -}}{{- end -}}
+{{- end -}}
+
 {{- define "kvorum.selector" -}}
 app.kubernetes.io/name: {{ include "kvorum.name" . }}
 app.kubernetes.io/instance: {{ .Release.Name }}

@@ -53,9 +53,9 @@ spec:
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . }}
       {{- end }}
-      {{- with .Values.nodeSelector }}
+      {{- with include "kvorum.nodeSelector" . }}
       nodeSelector:
-        {{- toYaml . | nindent 8 }}
+        {{- . | nindent 8 }}
       {{- end }}
       {{- with .Values.tolerations }}
       tolerations:
@@ -76,7 +76,7 @@ spec:
         {{- end }}
       containers:
       - name: operator
-        image: {{ printf "%s:%s" .Values.image.repository (default .Chart.AppVersion .Values.image.tag) }}
+        image: {{ include "kvorum.image" . }}
         imagePullPolicy: {{ .Values.image.pullPolicy }}
         env:
         - name: POD_NAME
@@ -84,7 +84,11 @@ spec:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: KVORUM_OPERATOR_NODE_IMAGE
-          value: {{ default (printf "kvorum/kv-node:%s" .Chart.AppVersion) .Values.nodeImage }}
+          value: {{ default (printf "%s/kv-node:%s" (include "kvorum.registry" .) .Chart.AppVersion) .Values.nodeImage }}
+        {{- with .Values.architecture }}
+        - name: KVORUM_OPERATOR_NODE_ARCHITECTURE
+          value: {{ . }}
+        {{- end }}
         {{- if include "kvorum.assignedUsers" . }}
         - name: KVORUM_OPERATOR_ASSIGNED_USERS
           value: "true"

@@ -9,6 +9,7 @@
 - {set: "image.repository=", says: "/image/repository"}
 - {set: "image.pullPolicy=Sometimes", says: "/image/pullPolicy"}
 - {set: "image.digest=abc", says: "'digest' not allowed"}
+- {set: "architecture=x86_64", says: "/architecture"}
 - {set: "nodeImage=kvorum/kv-node", says: "/nodeImage"}
 - {set: "watchNamespaces={Orders}", says: "/watchNamespaces/0"}
 - {set: "watchNamespaces={orders,orders}", says: "/watchNamespaces"}

@@ -144,6 +144,22 @@ class ChartTest {
         assertThat(pod.at("/containers/0/env").findValuesAsText("name")).contains("KVORUM_OPERATOR_ASSIGNED_USERS");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nodeSelector=null                       | {"kubernetes.io/arch":"arm64"}
+            nodeSelector.pool=db                    | {"kubernetes.io/arch":"arm64","pool":"db"}
+            nodeSelector.kubernetes\\.io/arch=amd64 | {"kubernetes.io/arch":"amd64"}
+            """)
+    void podsAskForTheOnlyArchitectureOfTheImages(String own, String selector) {
+        Manifests rendered = Manifests.of(
+                Manifests.render("--set", "architecture=arm64," + own).orFail());
+        JsonNode pod = rendered.only(Kind.DEPLOYMENT).at("/spec/template/spec");
+
+        assertThat(pod.get("nodeSelector")).hasToString(selector);
+        assertThat(pod.at("/containers/0/env").toString())
+                .contains("{\"name\":\"KVORUM_OPERATOR_NODE_ARCHITECTURE\",\"value\":\"arm64\"}");
+    }
+
     /** A parent chart usually switches a dependency on with the value {@code enabled}, so the schema must accept it. */
     @Test
     void chartCanBeADependencyWithACondition() {

@@ -14,6 +14,9 @@ public interface OperatorSettings {
     /** Container image of the nodes, for a KVCluster whose spec names none. */
     String nodeImage();
 
+    /** The only CPU architecture of that image, which its pods then ask for. Empty if they may run on any host. */
+    Optional<String> nodeArchitecture();
+
     /**
      * The namespace in which the operator runs. Network policies allow connections from this namespace to the nodes'
      * admin port.

@@ -59,11 +59,11 @@ public final class NodeConfigMap {
         ClusterRef cluster = blueprint.cluster();
         var contents = new TreeMap<>(blueprint.formerFiles());
         ZoneSettings common = blueprint.zoneSettings(blueprint.zoneSettings().firstKey());
-        contents.put(ZONE_SETTINGS, common.json());
+        contents.putAll(common.entries(ZONE_SETTINGS));
         blueprint.zoneSettings().forEach((zone, zoneSettings) -> {
             contents.put(settingsOf(zoneSettings), settings(blueprint, zoneSettings));
             if (!zoneSettings.equals(common)) {
-                contents.put(zoneSettingsKey(zone), zoneSettings.json());
+                contents.putAll(zoneSettings.entries(zoneSettingsKey(zone)));
             }
         });
         contents.put(ACCEPTED, Stamp.text(blueprint.spec()));

@@ -69,7 +69,7 @@ final class NodePod {
                 .withServiceAccountName(cluster.nodesService())
                 .withAutomountServiceAccountToken(false)
                 .withTerminationGracePeriodSeconds(GRACE_SECONDS)
-                .withNodeSelector(Placement.nodeSelector(zone))
+                .withNodeSelector(Placement.nodeSelector(zone, zoneSettings.architecture()))
                 .withAffinity(Placement.affinity(blueprint, zone))
                 .withTolerations(
                         pod.tolerations().stream().map(NodePod::toleration).toList())

@@ -8,9 +8,11 @@ import io.fabric8.kubernetes.api.model.PodAntiAffinity;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Decides on which hosts the scheduler may put the nodes of a zone. */
 public final class Placement {
@@ -26,6 +28,18 @@ public final class Placement {
      */
     public static Map<String, String> nodeSelector(Zone zone) {
         return Objects.requireNonNullElse(zone.nodeSelector(), Map.of("topology.kubernetes.io/zone", zone.domain()));
+    }
+
+    /**
+     * The selector of the zone's pods, which also asks for the architecture of the image. A zone that selects an
+     * architecture itself keeps it, because its hosts may emulate another.
+     */
+    public static Map<String, String> nodeSelector(Zone zone, @Nullable String architecture) {
+        var selector = new LinkedHashMap<>(nodeSelector(zone));
+        if (architecture != null) {
+            selector.putIfAbsent("kubernetes.io/arch", architecture);
+        }
+        return selector;
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.kvorum.crds.spec.Resources;
 import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.store.StoreVolume;
 import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *     1
  * @param imageNamed true if the spec names the image; null if the operator chose it
  * @param storeClaims the claims that pods mount for backups
+ * @param architecture the only CPU architecture on which the image runs; null if it has several, or that is unknown
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record ZoneSettings(
@@ -51,7 +53,8 @@ public record ZoneSettings(
         @Nullable Users users,
         @Nullable Integer claims,
         @Nullable Boolean imageNamed,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> storeClaims) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> storeClaims,
+        @Nullable String architecture) {
 
     /**
      * Annotation in which a StatefulSet carries its zone's pod settings, such as image and resources, as JSON. It is a
@@ -72,6 +75,12 @@ public record ZoneSettings(
     private static final Pattern WITHOUT_ENDPOINT = Pattern.compile(".*:0\\.1\\.0(@.*)?");
 
     private static final int CLAIMS = 2;
+
+    /**
+     * The architecture is stored beside the JSON, under its key with this ending. Released operators cannot read JSON
+     * with an unknown field, and would give the nodes their own default image after a rollback.
+     */
+    private static final String ARCHITECTURE = ".architecture";
 
     /** The annotation in {@code spec.pod} that {@code kvorum restart} sets. */
     private static final String RESTARTED_AT = "kvorum.dev/restarted-at";
@@ -108,27 +117,60 @@ public record ZoneSettings(
                 users == Users.OURS ? null : users,
                 CLAIMS,
                 spec.image() == null ? null : Boolean.TRUE,
-                StoreVolume.claims(spec));
+                StoreVolume.claims(spec),
+                null);
     }
 
     /**
-     * Settings from the JSON text of an annotation or ConfigMap. Empty if the text cannot be parsed, for example after
-     * an edit by hand.
+     * The settings under this key of a ConfigMap or of annotations. Empty if they are missing or cannot be parsed, for
+     * example after an edit by hand.
      */
-    public static Optional<ZoneSettings> read(@Nullable String json) {
+    public static Optional<ZoneSettings> read(Map<String, String> entries, String key) {
         try {
-            return json == null ? Optional.empty() : Optional.of(PARSED.get(json));
+            return Optional.ofNullable(entries.get(key))
+                    .map(json -> PARSED.get(json).withArchitecture(entries.get(key + ARCHITECTURE)));
         } catch (RuntimeException e) {
             return Optional.empty();
         }
+    }
+
+    /** The settings that a StatefulSet carries in its annotations. */
+    public static Optional<ZoneSettings> read(StatefulSet set) {
+        return read(Objects.requireNonNullElse(set.getMetadata().getAnnotations(), Map.of()), KEY);
     }
 
     <T> List<T> ofStores(Function<StoreVolume, T> part) {
         return storeClaims.stream().map(StoreVolume::new).map(part).toList();
     }
 
-    public String json() {
-        return Serialization.asJson(this);
+    /** The entries that store these settings under this key. */
+    Map<String, String> entries(String key) {
+        var entries = new TreeMap<String, String>();
+        entries.put(key, Serialization.asJson(withArchitecture(null)));
+        if (architecture != null) {
+            entries.put(key + ARCHITECTURE, architecture);
+        }
+        return entries;
+    }
+
+    public ZoneSettings withArchitecture(@Nullable String only) {
+        if (Objects.equals(only, architecture)) {
+            return this;
+        }
+        return new ZoneSettings(
+                rendering,
+                image,
+                resources,
+                config,
+                pod,
+                volumeSize,
+                storageClassName,
+                zones,
+                users,
+                claims,
+                imageNamed,
+                storeClaims,
+                only);
     }
 
     public boolean names(String zone) {
@@ -162,7 +204,8 @@ public record ZoneSettings(
                 users,
                 other.claims,
                 imageNamed,
-                storeClaims);
+                storeClaims,
+                architecture);
     }
 
     /** A {@code nodeWeight} that the spec has dropped is stored as 1, so that the nodes return to that. */
@@ -197,7 +240,8 @@ public record ZoneSettings(
                 users,
                 claims,
                 imageNamed,
-                storeClaims);
+                storeClaims,
+                architecture);
     }
 
     /**
@@ -218,7 +262,8 @@ public record ZoneSettings(
                 other.users,
                 other.claims,
                 imageNamed,
-                storeClaims);
+                storeClaims,
+                isChosen || image.equals(other.image) ? other.architecture : architecture);
     }
 
     /**
@@ -249,7 +294,8 @@ public record ZoneSettings(
                 users,
                 null,
                 null,
-                storeClaims);
+                storeClaims,
+                architecture);
         return MARKS.get(pods);
     }
 
@@ -317,6 +363,7 @@ public record ZoneSettings(
         addIf(names, !storeClaims.equals(wanted.storeClaims), "store.claimName");
         addIf(names, !selectors().equals(wanted.selectors()) && sameZones(wanted), "zones[].nodeSelector");
         addIf(names, users != wanted.users, "the pods' user ID");
+        addIf(names, !Objects.equals(architecture, wanted.architecture), "the CPU architecture that pods ask for");
         IntStream.range(Math.min(rendering, wanted.rendering), Math.max(rendering, wanted.rendering))
                 .forEach(earlier -> names.add(novelty(earlier + 1)));
         return names;

@@ -22,8 +22,7 @@ final class ZoneStatefulSet {
         return Stamp.on(new StatefulSetBuilder()
                 .withMetadata(cluster.metadata(cluster.statefulSet(zone))
                         .addToLabels(ClusterRef.ZONE, zone)
-                        .addToAnnotations(
-                                ZoneSettings.KEY, blueprint.zoneSettings(zone).json())
+                        .addToAnnotations(blueprint.zoneSettings(zone).entries(ZoneSettings.KEY))
                         .build())
                 .withSpec(spec(blueprint, zone))
                 .build());

@@ -247,12 +247,12 @@ public record Observed(
      */
     public Optional<ZoneSettings> zoneSettings(String zone) {
         return Stream.of(
-                        contents(NodeConfigMap.zoneSettingsKey(zone)).stream(),
-                        contents(NodeConfigMap.ZONE_SETTINGS).stream(),
-                        statefulSet(zone).flatMap(Observed::annotated).stream(),
-                        statefulSets().flatMap(set -> annotated(set).stream()))
-                .flatMap(texts -> texts)
-                .flatMap(json -> ZoneSettings.read(json).stream())
+                        configMap().map(map -> ZoneSettings.read(map, NodeConfigMap.zoneSettingsKey(zone))),
+                        configMap().map(map -> ZoneSettings.read(map, NodeConfigMap.ZONE_SETTINGS)),
+                        statefulSet(zone).stream().map(ZoneSettings::read),
+                        statefulSets().map(ZoneSettings::read))
+                .flatMap(places -> places)
+                .flatMap(Optional::stream)
                 .findFirst();
     }
 
@@ -264,8 +264,7 @@ public record Observed(
         return statefulSets().allMatch(set -> {
             String zone = set.getMetadata().getLabels().get(ClusterRef.ZONE);
             return zone == null
-                    || (revision(set).isPresent()
-                            && zoneSettings(zone).equals(annotated(set).flatMap(ZoneSettings::read)));
+                    || (revision(set).isPresent() && zoneSettings(zone).equals(ZoneSettings.read(set)));
         });
     }
 
@@ -284,7 +283,6 @@ public record Observed(
     public Optional<ZoneSettings> madeFrom(PodSeen pod) {
         return statefulSet(pod.place().zone())
                 .filter(set -> pod.revision() != null && revision(set).equals(Optional.of(pod.revision())))
-                .flatMap(Observed::annotated)
                 .flatMap(ZoneSettings::read);
     }
 
@@ -318,11 +316,6 @@ public record Observed(
         return statefulSets()
                 .filter(set -> set.getMetadata().getName().equals(cluster.statefulSet(zone)))
                 .findFirst();
-    }
-
-    private static Optional<String> annotated(StatefulSet set) {
-        return Optional.ofNullable(set.getMetadata().getAnnotations())
-                .flatMap(annotations -> Optional.ofNullable(annotations.get(ZoneSettings.KEY)));
     }
 
     /**

@@ -28,6 +28,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The desired state of a KVCluster for one pass: its Kubernetes objects, and the decisions from which they are built.
@@ -73,9 +75,26 @@ record DesiredState(
     }
 
     private static ZoneSettings wantedSettings(Observed seen, Site site) {
-        return KeysPlan.goesWithoutKeys(seen)
+        ZoneSettings wanted = KeysPlan.goesWithoutKeys(seen)
                 ? ZoneSettings.withoutKeys(seen.spec(), site.nodeImage(), site.users())
                 : ZoneSettings.of(seen.spec(), site.nodeImage(), site.users());
+        return wanted.withArchitecture(architecture(wanted.image(), seen, site));
+    }
+
+    /**
+     * The operator knows the architecture only of its own default image. A spec may go on naming that image after the
+     * operator has got another default, and then the stored settings still know it.
+     */
+    private static @Nullable String architecture(String image, Observed seen, Site site) {
+        if (image.equals(site.nodeImage())) {
+            return site.nodeArchitecture();
+        }
+        return seen.spec().zones().stream()
+                .flatMap(zone -> seen.zoneSettings(zone.name()).stream())
+                .filter(stored -> stored.image().equals(image))
+                .flatMap(stored -> Stream.ofNullable(stored.architecture()))
+                .findFirst()
+                .orElse(null);
     }
 
     private static List<HasMetadata> objects(Observed seen, Blueprint blueprint) {

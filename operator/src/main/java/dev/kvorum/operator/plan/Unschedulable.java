@@ -3,6 +3,7 @@ package dev.kvorum.operator.plan;
 import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Placement;
+import dev.kvorum.operator.desired.ZoneSettings;
 import dev.kvorum.operator.desired.store.StoreVolume;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
@@ -30,7 +31,9 @@ final class Unschedulable {
     static Finding why(Observed seen, Roster roster, Zone zone, PodSeen pod) {
         String words = Objects.requireNonNull(pod.unscheduled());
         String claim = ClusterRef.claimOf(pod.name());
-        Map<String, String> selector = Placement.nodeSelector(zone);
+        Map<String, String> selector = Placement.nodeSelector(
+                zone,
+                seen.zoneSettings(zone.name()).map(ZoneSettings::architecture).orElse(null));
         String hosts = selector.isEmpty() ? "" : " with " + selector;
         if (pod.cordonedHost() != null && !FULL.matcher(words).find()) {
             Reason reason = ELSEWHERE.matcher(words).find() ? Reason.VOLUME_ELSEWHERE : Reason.NO_NODE_IN_ZONE;

@@ -35,6 +35,7 @@ public class Wiring {
     ClusterLoop loop(Observer observer, Actor actor, Announcer announcer, OperatorSettings settings) {
         var site = new Site(
                 settings.nodeImage(),
+                settings.nodeArchitecture().orElse(null),
                 settings.assignedUsers() ? Users.ASSIGNED : Users.OURS,
                 new Blueprint.Site(settings.namespace(), settings.adminPort()),
                 new Lifetimes(settings.certificateLife(), settings.caOverlap()));

@@ -25,6 +25,7 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.desired.NodeConfigMap;
+import dev.kvorum.operator.desired.Users;
 import dev.kvorum.operator.fake.Calls.Crash;
 import dev.kvorum.operator.fake.Calls.Trouble;
 import dev.kvorum.operator.node.BootstrapDocument;
@@ -35,6 +36,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.Planner;
 import dev.kvorum.operator.plan.Site;
+import dev.kvorum.operator.plan.keys.Lifetimes;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.reconcile.ClusterLoop;
 import dev.kvorum.operator.reconcile.PassFailedException;
@@ -69,6 +71,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A test fixture: a fake Kubernetes with the KVCluster {@code demo}, and an operator. Tests run the operator one pass
@@ -97,6 +100,7 @@ public final class Ground {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private boolean leads = true;
     private String standardImage = FakeSettings.IMAGE;
+    private @Nullable String standardArchitecture;
     private LoadPoller load = new LoadPoller(nodes);
     private long sampledMs;
     private ClusterLoop loop = operator();
@@ -491,7 +495,13 @@ public final class Ground {
 
     /** Replaces the operator by a version with another default image for nodes. */
     public void updateOperator(String image) {
+        updateOperator(image, null);
+    }
+
+    /** The same, if that image runs on one CPU architecture only. */
+    public void updateOperator(String image, @Nullable String architecture) {
         standardImage = image;
+        standardArchitecture = architecture;
         loop = operator();
     }
 
@@ -506,7 +516,12 @@ public final class Ground {
         nodes.log.clock = () -> now;
         meters.clear();
         var sessions = new Sessions();
-        var site = new Site(settings.nodeImage(), new Blueprint.Site(settings.namespace(), settings.adminPort()));
+        var site = new Site(
+                settings.nodeImage(),
+                standardArchitecture,
+                Users.OURS,
+                new Blueprint.Site(settings.namespace(), settings.adminPort()),
+                Lifetimes.DEFAULT);
         var announcer = new Announcer(calls, new ClusterMeter(meters));
         var made = new ClusterLoop(
                 new Observer(nodes, settings, sessions, new Advisor(nodes, settings, load)),

@@ -104,8 +104,7 @@ public final class Remake {
         return Stamp.mutations(set).stream()
                 .filter(line -> line.startsWith("spec.volumeClaimTemplates"))
                 .findFirst()
-                .flatMap(_ ->
-                        ZoneSettings.read(set.getMetadata().getAnnotations().get(ZoneSettings.KEY)))
+                .flatMap(_ -> ZoneSettings.read(set))
                 .map(settings -> ClaimSize.parse(settings.volumeSize()))
                 .orElseGet(() -> templateBytes(set));
     }
@@ -152,7 +151,7 @@ public final class Remake {
     }
 
     private static String mark(Observed seen, StatefulSet set) {
-        return ZoneSettings.read(set.getMetadata().getAnnotations().get(ZoneSettings.KEY))
+        return ZoneSettings.read(set)
                 .map(settings -> settings.mark(zone(seen, set)))
                 .orElse("");
     }
