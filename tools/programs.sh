@@ -8,7 +8,7 @@
 
 own=$home/.tools
 PATH=$own/bin:$PATH
-all_programs='jdk maven kubectl helm promtool shellcheck rclone valkey-server'
+all_programs='jdk maven kubectl helm promtool shellcheck rclone valkey-server crane jq actionlint'
 machine_cas=/etc/ssl/certs/java/cacerts
 jdk_found=
 maven_found=
@@ -30,6 +30,9 @@ describe() {
     shellcheck) conda=shellcheck=0.11 ;;
     rclone) conda=rclone=1.73 debian='' ;; # Debian's is too old to serve S3.
     valkey-server) title='Valkey (9 or newer)' conda=valkey-server=9.1 debian='' formula=valkey ;;
+    crane) conda=crane=0.21 debian='' ;;
+    jq) conda=jq=1 ;;
+    actionlint) conda=actionlint=1.7 debian='' ;;
     *) misuse "unknown program '$1'; use one of: $all_programs" ;;
   esac
 }

@@ -32,7 +32,7 @@ final class FakeMachine {
             """;
 
     private static final String UTILITIES =
-            "awk cat chmod cp cut date dirname find grep head ln locale mkdir mv readlink rm sed sort tail touch wc";
+            "awk cat chmod cp cut date dirname find grep head ln locale mkdir mv readlink rm sed sort tail touch tr wc";
 
     private final Path directory;
 
@@ -41,7 +41,7 @@ final class FakeMachine {
     /** Begins as a Linux machine that has all programs of the quick tests, and no package manager. */
     FakeMachine(Path directory) throws IOException {
         this.directory = directory;
-        for (String file : List.of("kvorum", "tools/tests.sh", "tools/programs.sh")) {
+        for (String file : List.of("kvorum", "tools/tests.sh", "tools/programs.sh", "tools/releasing.sh")) {
             String text = Files.readString(Tree.root().resolve(file));
             script(checkout().resolve(file), text.replace("/usr/lib/jvm", directory + "/jvm"));
         }
