@@ -16,6 +16,7 @@
   <dependencies>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-testkit</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
+    <!-- Also brings Jackson and Commons Compress, with which the SBOM is read from the archives that it writes. -->
     <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId><version>${jib.version}</version></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>

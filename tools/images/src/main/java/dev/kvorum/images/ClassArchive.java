@@ -3,10 +3,14 @@ package dev.kvorum.images;
 import dev.kvorum.testkit.NodeJvm;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -18,10 +22,11 @@ import java.util.zip.ZipFile;
  * <p>The JVM uses the archive only if the jars have the same size and modification time as when it was written. Their
  * paths below their common prefix must be the same too.
  *
- * @param java the {@code java} executable of the image; the JVM that reads an archive must also have written it
+ * @param loader runs programs of the image's architecture
+ * @param runtime the Java runtime of the image; the JVM that reads an archive must also have written it
  * @param work a directory for the temporary list of classes
  */
-record ClassArchive(Path java, Path work) {
+record ClassArchive(Loader loader, Path runtime, Path work) {
 
     /**
      * Writes a CDS archive that holds the given classes. The directory {@code home} must hold the program's jars
@@ -30,7 +35,7 @@ record ClassArchive(Path java, Path work) {
     void make(List<String> classes, ProgramFiles files, Path home, Path archive)
             throws BuildFailedException, IOException, InterruptedException {
         Path list = Files.write(work.resolve("classes.list"), lines(classes, files));
-        List<String> command = new ArrayList<>(List.of(java.toString(), "-Xshare:dump"));
+        List<String> command = new ArrayList<>(List.of("-Xshare:dump"));
         command.addAll(NodeJvm.SHAPE);
         // Otherwise the archive would depend on the size of the build machine. G1 can read it too.
         command.add("-XX:+UseSerialGC");
@@ -38,18 +43,19 @@ record ClassArchive(Path java, Path work) {
         command.add("-XX:SharedClassListFile=" + list);
         command.add("-XX:SharedArchiveFile=" + archive);
         command.addAll(List.of("-cp", home.resolve(files.jar().getFileName()).toString()));
-        Tool.run(work, command);
+        loader.run("java -Xshare:dump", runtime.resolve("bin/java"), command);
     }
 
-    private static List<String> lines(List<String> classes, ProgramFiles files) throws IOException {
+    private List<String> lines(List<String> classes, ProgramFiles files) throws IOException {
         List<String> lines = new ArrayList<>(classes);
         List<ZipFile> jars = new ArrayList<>();
-        try {
+        try (FileSystem jdk = FileSystems.newFileSystem(URI.create("jrt:/"), Map.of("java.home", runtime.toString()))) {
+            List<Path> modules = Tree.list(jdk.getPath("/modules"));
             for (Path jar : files.jars()) {
                 jars.add(new ZipFile(jar.toFile()));
             }
             for (String name : classes) {
-                lines.addAll(Lambdas.in(classFile(name + ".class", jars)));
+                lines.addAll(Lambdas.in(classFile(name + ".class", jars, modules)));
             }
         } finally {
             for (ZipFile jar : jars) {
@@ -60,10 +66,10 @@ record ClassArchive(Path java, Path work) {
     }
 
     /**
-     * The content of a class file from the program's jars or the JDK. Empty if the class no longer exists, which
+     * The content of a class file from the program's jars or the runtime. Empty if the class no longer exists, which
      * happens when the committed list of classes to archive is outdated.
      */
-    private static byte[] classFile(String entry, List<ZipFile> jars) throws IOException {
+    private static byte[] classFile(String entry, List<ZipFile> jars, List<Path> modules) throws IOException {
         for (ZipFile jar : jars) {
             ZipEntry found = jar.getEntry(entry);
             if (found != null) {
@@ -72,8 +78,11 @@ record ClassArchive(Path java, Path work) {
                 }
             }
         }
-        try (InputStream content = ClassLoader.getPlatformClassLoader().getResourceAsStream(entry)) {
-            return content == null ? new byte[0] : content.readAllBytes();
+        for (Path module : modules) {
+            if (Files.exists(module.resolve(entry))) {
+                return Files.readAllBytes(module.resolve(entry));
+            }
         }
+        return new byte[0];
     }
 }

@@ -41,7 +41,7 @@ final class ClassList {
      */
     static SortedSet<String> learn(ProcessHandle process)
             throws BuildFailedException, IOException, InterruptedException {
-        Path jcmd = JavaRuntime.jdk().resolve("bin/jcmd");
+        Path jcmd = Path.of(System.getProperty("java.home"), "bin/jcmd");
         String pid = Long.toString(process.pid());
         String answer = Tool.run(Path.of("."), List.of(jcmd.toString(), pid, "VM.classes"));
         var names = new TreeSet<String>();

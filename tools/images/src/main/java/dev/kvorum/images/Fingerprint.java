@@ -7,20 +7,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Collection;
 import java.util.HexFormat;
 
 /**
  * A hash over everything from which an image is built: the program's jars and JVM flags, the code that builds the
- * image, and the JDK. While it stays the same, the image need not be built again.
+ * image, and Debian's packages. While it stays the same, the image need not be built again.
  */
 final class Fingerprint {
 
     private Fingerprint() {}
 
-    static String of(Program program, ProgramFiles files) throws IOException {
+    static String of(Program program, ProgramFiles files, Machine machine, Collection<String> packages)
+            throws IOException {
         MessageDigest digest = sha256();
-        digest.update((program.name() + program.settings()).getBytes(StandardCharsets.UTF_8));
-        digest.update(Files.readAllBytes(JavaRuntime.jdk().resolve("release")));
+        digest.update((program.name() + program.settings(machine) + packages).getBytes(StandardCharsets.UTF_8));
         for (Path file : files.all()) {
             digest.update(file.getFileName().toString().getBytes(StandardCharsets.UTF_8));
             digest.update(Files.readAllBytes(file));

@@ -63,7 +63,7 @@ record ImageTar(Machine machine, Path work) {
 
     private JibContainerBuilder configured(Program program, ProgramFiles files) throws InvalidImageReferenceException {
         return Jib.fromScratch()
-                .setPlatforms(Set.of(new Platform(machine.ociName(), "linux")))
+                .setPlatforms(Set.of(new Platform(machine.architecture(), "linux")))
                 .setCreationTime(Instant.EPOCH)
                 .setUser(USER + ":" + GROUP)
                 .setWorkingDirectory(AbsoluteUnixPath.get("/tmp"))

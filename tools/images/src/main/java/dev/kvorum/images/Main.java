@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The command {@code ./kvorum images [--learn]}. It builds the container images of node and operator, and prints the
- * path of each tar file. With {@code --learn} it instead records which classes the running local nodes and operator
- * have loaded. Those lists are committed, and go into the images' CDS archives.
+ * The command {@code ./kvorum images}. It builds the container images of node and operator, and prints the path of each
+ * tar file. With {@code --learn} it instead records which classes the running local nodes and operator have loaded.
+ * Those lists are committed, and go into the images' CDS archives.
  */
 public final class Main {
 
@@ -21,13 +21,20 @@ public final class Main {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Path checkout = Path.of(System.getProperty("kvorum.home", ".")).toAbsolutePath();
         try {
-            if (List.of(arguments).equals(List.of("--learn"))) {
-                learn(checkout);
-            } else if (arguments.length == 0) {
-                build(checkout);
-            } else {
-                System.err.println("kvorum: arguments are [--learn], not " + String.join(" ", arguments));
-                System.exit(MISUSE);
+            switch (parse(arguments)) {
+                case Request.Build(List<Machine> machines) -> build(checkout, machines);
+                case Request.LinkRuntime(Machine machine, Path directory) -> {
+                    try (var _ = Workplace.enter(Workplace.PLACE)) {
+                        CommandRuntime.write(Apt.open(), machine, directory);
+                    }
+                }
+                case Request.Emulator() -> {
+                    try (var _ = Workplace.enter(Workplace.PLACE)) {
+                        System.out.println(Loader.emulator(Apt.open()));
+                    }
+                }
+                case Request.Learn() -> learn(checkout);
+                case Request.Help() -> System.out.print(Request.USAGE);
             }
         } catch (BuildFailedException e) {
             System.err.println("kvorum: " + e.getMessage());
@@ -35,11 +42,25 @@ public final class Main {
         }
     }
 
-    private static void build(Path checkout) throws BuildFailedException, IOException, InterruptedException {
+    private static Request parse(String[] arguments) throws BuildFailedException {
+        try {
+            return Request.parse(List.of(arguments), Machine.present());
+        } catch (IllegalArgumentException e) {
+            System.err.print("kvorum: " + e.getMessage() + "\n" + Request.USAGE);
+            System.exit(MISUSE);
+            throw e;
+        }
+    }
+
+    private static void build(Path checkout, List<Machine> machines)
+            throws BuildFailedException, IOException, InterruptedException {
         try (Workplace here = Workplace.enter(Workplace.PLACE)) {
-            Images images = new Images(checkout, checkout.resolve("images/target"), here.root());
-            for (Program program : Program.values()) {
-                System.out.println(images.build(program));
+            Apt apt = Apt.open();
+            for (Machine machine : machines) {
+                Images images = new Images(checkout, here.root(), apt, machine);
+                for (Program program : Program.values()) {
+                    System.out.println(images.build(program));
+                }
             }
         }
     }

@@ -37,15 +37,20 @@ public final class Notices {
             Kvorum is licensed under the Apache License 2.0; see LICENSE. Its images and its CLI contain the following
             software of others, which keeps its own licenses.
 
-            Java runtime: both images, and the CLI archive that has a runtime, contain parts of OpenJDK %s
-            (vendor: %s), under the GNU GPL version 2 with the Classpath Exception. The license texts are in
-            %s/legal in the images, and in runtime/legal in the archive. Source: https://openjdk.org
+            Java runtime: both images, and the CLI archives that have a runtime, contain parts of OpenJDK from Debian's
+            package %s, under the GNU GPL version 2 with the Classpath Exception. The license
+            texts are in %s/legal in the images, and in runtime/legal in the archives.
 
-            System libraries: both images contain files of these packages of Debian or Ubuntu:
+            System libraries and certificates: both images contain files of these packages of Debian:
             %s.
-            Their versions are in /var/lib/dpkg/status.d, and their licenses in /usr/share/doc/PACKAGE/copyright.
-            apt-get source PACKAGE=VERSION gets the source. libgcc-s1 and libstdc++6 have no such file. They are parts
-            of GCC, under the GNU GPL version 3 with the GCC Runtime Library Exception.
+            Their licenses are in %s/PACKAGE/copyright. The CLI archives that have a runtime contain
+            files of %s,
+            with their licenses in runtime%s/PACKAGE/copyright. The license of libgcc-s1 and libstdc++6 is
+            that of gcc-14-base.
+
+            The versions of all these packages are in %s in the images, and in runtime%s
+            in the archives. On Debian, apt-get source PACKAGE=VERSION gets the source, and https://snapshot.debian.org
+            keeps that of older versions.
 
             RocksDB: the node's image contains its native library, Copyright Meta Platforms, Inc. and affiliates. It is
             offered under the GNU GPL version 2 or the Apache License 2.0, and Kvorum uses it under the latter. It
@@ -56,10 +61,14 @@ public final class Notices {
             Lua 5.1 (MIT) and BoringSSL: the node's image contains their native libraries. Their texts are below, under
             infinispan-lua51-platform and netty-tcnative-boringssl-static.
             """.formatted(
-                    Runtime.version(),
-                    System.getProperty("java.vendor"),
+                    JavaRuntime.JDK,
                     JavaRuntime.HOME,
-                    String.join(", ", DebianFiles.PACKAGES));
+                    String.join(", ", DebianFiles.PACKAGES),
+                    DebianFiles.LICENSES,
+                    String.join(", ", CommandRuntime.PACKAGES),
+                    CommandRuntime.LICENSES,
+                    DebianPackage.RECORDS,
+                    CommandRuntime.RECORDS);
 
     private record Library(String group, String name, String version, List<String> licenses) {
 

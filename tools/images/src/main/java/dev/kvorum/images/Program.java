@@ -1,6 +1,7 @@
 package dev.kvorum.images;
 
 import dev.kvorum.testkit.NodeJvm;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -79,11 +80,18 @@ enum Program {
     }
 
     /** All JVM flags of the program, except those that contain paths. */
-    List<String> settings() {
-        return switch (this) {
-            case KV_NODE -> NodeJvm.join(NodeJvm.SHAPE, ALWAYS, NodeJvm.IN_CONTAINER);
-            case OPERATOR -> NodeJvm.join(NodeJvm.SHAPE, ALWAYS, OF_OPERATOR);
-        };
+    List<String> settings(Machine machine) {
+        var flags = new ArrayList<>(
+                switch (this) {
+                    case KV_NODE -> NodeJvm.join(NodeJvm.SHAPE, ALWAYS, NodeJvm.IN_CONTAINER);
+                    case OPERATOR -> NodeJvm.join(NodeJvm.SHAPE, ALWAYS, OF_OPERATOR);
+                });
+        if (machine == Machine.ARM64) {
+            // Where pages have 64 KiB, a huge page has 512 MiB. The JVM would round the heap up to that, and heap and
+            // direct memory together would fill a container of 1 GiB.
+            flags.removeAll(NodeJvm.HUGE_PAGES);
+        }
+        return List.copyOf(flags);
     }
 
     /** The ports that the image declares, like {@code EXPOSE} in a Dockerfile. They are only documentation. */

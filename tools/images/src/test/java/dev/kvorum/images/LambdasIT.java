@@ -53,7 +53,7 @@ class LambdasIT {
     void theLinesAreThoseThatTheJvmWrites(@TempDir Path directory) throws Exception {
         Path list = directory.resolve("list");
         Path jar = directory.resolve("speaker.jar");
-        Path bin = JavaRuntime.jdk().resolve("bin");
+        Path bin = Path.of(System.getProperty("java.home"), "bin");
         Tool.run(
                 directory,
                 List.of(bin.resolve("jar").toString(), "--create", "--file", jar.toString(), "-C", classes(), "."));

@@ -61,7 +61,7 @@ class NoticesTest {
                 .doesNotContain("store-1.2-linux.jar", "a.b.log-3.jar");
         assertThat(notices)
                 .containsOnlyOnce("Shared terms")
-                .contains("OpenJDK " + Runtime.version(), "libjemalloc2")
+                .contains("openjdk-25-jdk-headless", "libjemalloc2", "runtime/debian/licenses/PACKAGE")
                 .doesNotContain("plugin", "kvorum-core", "bytecode");
     }
 

@@ -13,25 +13,23 @@ import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class JavaRuntimeIT {
+class JavaRuntimeTest {
 
     @Test
-    void theRuntimeTrustsOnlyTheBundleAndIsTheSameInEveryBuild(@TempDir Path directory) throws Exception {
-        List<X509Certificate> two =
-                trusted(JavaRuntime.jdk().resolve("lib/security/cacerts")).subList(0, 2);
+    void theTrustStoreHoldsOnlyTheBundleAndIsTheSameInEveryBuild(@TempDir Path directory) throws Exception {
+        List<X509Certificate> two = trusted(Path.of(System.getProperty("java.home"), "lib/security/cacerts"))
+                .subList(0, 2);
         var pem = new StringBuilder();
         for (X509Certificate ca : two) {
             pem.append("-----BEGIN CERTIFICATE-----\n")
                     .append(Base64.getMimeEncoder().encodeToString(ca.getEncoded()))
                     .append("\n-----END CERTIFICATE-----\n");
         }
-        Path bundle = Files.writeString(directory.resolve("bundle.crt"), pem);
-        Tree layer = Tree.fresh(directory.resolve("layer"));
+        Path store = Files.writeString(directory.resolve("cacerts"), "the JDK's own");
 
-        JavaRuntime.into(layer, bundle);
-        JavaRuntime.writeTrustStore(bundle, directory.resolve("again"));
+        JavaRuntime.writeTrustStore(pem.toString(), store);
+        JavaRuntime.writeTrustStore(pem.toString(), directory.resolve("again"));
 
-        Path store = layer.at(JavaRuntime.HOME + "/lib/security/cacerts");
         assertThat(trusted(store)).containsExactlyInAnyOrderElementsOf(two);
         assertThat(store).hasSameBinaryContentAs(directory.resolve("again"));
     }
