@@ -36,7 +36,9 @@ class ReleasingTest {
     @Test
     void withoutOptionsItBuildsForThisMachineAndSaysWhatIsLeftOut() throws Exception {
         machine.remove("jq", "crane");
-        assertThat(run("release").said()).contains("no krew manifest", "pack 9.9|amd64|||").doesNotContain("publish");
+        assertThat(run("release").said())
+                .contains("no krew manifest", "pack 9.9|amd64|||")
+                .doesNotContain("publish");
 
         machine.program("uname", "echo aarch64");
         assertThat(run("release").said()).contains("pack 9.9|arm64|||");
@@ -123,7 +125,8 @@ class ReleasingTest {
         var variables = Map.of("GITHUB_SERVER_URL", "https://git.example.org", "GITHUB_REPOSITORY", "Acme/kvorum");
 
         assertThat(machine.run(variables, "release").said()).contains("|" + REPOSITORY + "|");
-        assertThat(machine.run(variables, "release", "--repository", REPOSITORY + "2").said())
+        assertThat(machine.run(variables, "release", "--repository", REPOSITORY + "2")
+                        .said())
                 .contains("|" + REPOSITORY + "2|");
     }
 
