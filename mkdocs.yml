@@ -40,6 +40,7 @@ hooks:
 - tools/manual/github_markdown.py
 - tools/manual/checkout.py
 - tools/manual/publishing.py
+- tools/manual/search.py
 
 validation:
   omitted_files: warn
@@ -231,5 +232,6 @@ nav:
   - changelog.md
   - security.md
   - contributing.md
+  - releasing.md
   - internals/testing.md
   - internals/tools.md

@@ -32,13 +32,13 @@ def on_files(files, config):
     for page in sorted(root.glob("*.md")):
         files.append(generated(config, page.name, page.read_text("utf-8"), InclusionLevel.INCLUDED))
     for path in sorted({target for file in files.documentation_pages() for target in targets_of(file)}):
-        if not (root / path).exists() or path.startswith(("docs/", "../")) or files.get_file_from_path(page_of(path)):
+        if not is_in_checkout(path) or path.startswith("docs/") or files.get_file_from_path(page_of(path)):
             continue
         if (root / path).is_dir():
             files.append(generated(config, path, listing(path), InclusionLevel.NOT_IN_NAV))
         else:
             files.append(generated(config, path, view(path), InclusionLevel.NOT_IN_NAV))
-            files.append(File.generated(config, f"files/{path}", abs_src_path=str(root / path)))
+            files.append(File.generated(config, download_of(path), abs_src_path=str(root / path)))
 
 
 def on_serve(server, **_):
@@ -49,6 +49,8 @@ def on_serve(server, **_):
 def on_page_markdown(_markdown, page, **_):
     global current
     current = page.file
+    if current.inclusion is InclusionLevel.NOT_IN_NAV:
+        page.meta["hide"] = ["navigation", "toc"]
 
 
 def generated(config, path, markdown, inclusion):
@@ -61,9 +63,9 @@ def view(path):
     name = posixpath.basename(path)
     text = (root / path).read_text("utf-8")
     fence = "`" * max(3, 1 + max(map(len, re.findall("`+", text)), default=0))
-    download = posixpath.relpath(f"files/{path}", posixpath.dirname(page_of(path)))
-    language = name.rpartition(".")[2]
-    return f"# {name}\n\nThis is the file `{path}`. [Download]({quote(download)})\n\n{fence}{language}\n{text}\n{fence}\n"
+    download = posixpath.relpath(download_of(path), posixpath.dirname(page_of(path)))
+    code = f"{fence}{name.rpartition('.')[2]}\n{text.rstrip()}\n{fence}"
+    return f"# {name}\n\nThis is the file `{path}`, which you can [download]({quote(download)}).\n\n{code}\n"
 
 
 def listing(path):
@@ -78,8 +80,20 @@ def page_of(path):
     if path.endswith(".md") and "/" not in path:
         # docs/README.md is the home page.
         return "overview.md" if path == "README.md" else path.lower()
-    # Web servers hide names that begin with a dot.
-    return "source/" + re.sub(r"(^|/)\.", r"\1_", path) + ".md"
+    return f"source/{visible(path)}.md"
+
+
+def download_of(path):
+    return f"files/{visible(path)}"
+
+
+def visible(path):
+    """Web servers hide names that begin with a dot."""
+    return re.sub(r"(^|/)\.", r"\1_", path)
+
+
+def is_in_checkout(path):
+    return path.split("/")[0] != ".." and (root / path).exists()
 
 
 def checkout_path(file):
@@ -115,7 +129,7 @@ class Rewriter(Treeprocessor):
                 link = element.get(attribute, "")
                 if (target := target_of(current, link)) is None:
                     continue
-                if target.startswith("../") or not (root / target).exists():
+                if not is_in_checkout(target):
                     log.warning("%s: the link to %s leads nowhere", checkout_path(current), link)
                     element.tag = "span"
                     continue

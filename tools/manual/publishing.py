@@ -1,4 +1,4 @@
-"""Adds what the Markdown cannot say: the registry, the repository, each page's weight in searches, and diagrams."""
+"""Adds what the Markdown cannot say: the registry, the repository, the icon, and the script that draws diagrams."""
 
 import os
 import re
@@ -10,14 +10,6 @@ from mkdocs.structure.files import File
 from mkdocs.utils import get_relative_url
 
 MERMAID = "assets/mermaid.min.js"
-# The first pattern that matches a page gives its weight, and 0 keeps the page out of the search.
-WEIGHTS = {
-    r"source/(examples|charts)/.*\.yaml\.md": 0.2,
-    r"source/.*|README\.md": 0,
-    r"(internals|decisions)/.*|(changelog|contributing|releasing)\.md": 0.05,
-    r"runbooks/.*": 0.5,
-    r".*": 1,
-}
 
 
 def on_config(config):
@@ -36,8 +28,6 @@ def on_files(files, config):
 
 
 def on_page_markdown(markdown, page, **_):
-    weight = next(weight for pattern, weight in WEIGHTS.items() if re.fullmatch(pattern, page.file.src_uri))
-    page.meta["search"] = {"boost": weight} if weight else {"exclude": True}
     # Whoever makes a release has a registry of their own, and the files of the checkout are shown as they are.
     if not (name := registry()) or re.fullmatch(r"releasing\.md|contributing\.md|source/.*", page.file.src_uri):
         return markdown
@@ -73,8 +63,6 @@ def repository(checkout):
     address = remote.stdout.strip().rstrip("/").removesuffix(".git")
     if web := re.fullmatch(r"(https?://)(?:[^/]*@)?([^?#]+)", address):
         return web[1] + web[2]
-    if ssh := re.fullmatch(r"ssh://(?:[^/]*@)?([\w.-]+)(?::\d+)?/(.+)", address) or re.fullmatch(
-        r"[\w.-]+@([\w.-]+):/?(.+)", address
-    ):
+    if ssh := re.fullmatch(r"(?:ssh://)?[\w.-]+@([\w.-]+)(?::\d+/|:/?|/)(.+)", address):
         return f"https://{ssh[1]}/{ssh[2]}"
     return None
