@@ -11,8 +11,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds files that nothing uses: leftovers of tools, pages to which no other page links, and types and resources that
- * no other file names.
+ * Finds files that nothing uses: leftovers of tools, and pictures, types and resources that no other file names. Pages
+ * and their links are checked by {@code tools/site}.
  */
 final class DeadFileRule {
 
@@ -33,8 +33,7 @@ final class DeadFileRule {
         List<Finding> findings = new ArrayList<>();
         findings.addAll(where(tree, file -> LEFTOVER.matcher(file.name()).matches(), "is a leftover"));
         findings.addAll(where(tree, file -> file.text().isBlank() && !mayBeBinary(file), "is empty, or is not text"));
-        findings.addAll(
-                where(tree, page -> (isPage(page) || isPicture(page)) && !isLinked(tree, page), "no page links to it"));
+        findings.addAll(where(tree, file -> isPicture(file) && !isShown(tree, file), "no page shows it"));
         findings.addAll(where(tree, file -> isResource(file) && !isNamed(tree, file), "nothing names it"));
         return findings;
     }
@@ -59,19 +58,13 @@ final class DeadFileRule {
                 .toList();
     }
 
-    private static boolean isPage(TreeFile file) {
-        return file.isMarkdown() && file.path().startsWith("docs/");
-    }
-
     private static boolean isPicture(TreeFile file) {
         return file.name().endsWith(".png") && file.path().startsWith("docs/");
     }
 
-    private static boolean isLinked(Tree tree, TreeFile page) {
-        return tree.markdown()
-                .filter(other -> !other.equals(page))
-                .anyMatch(other -> LinkRule.linksOf(other).stream()
-                        .anyMatch(link -> LinkRule.targetOf(other, link).equals(page.path())));
+    private static boolean isShown(Tree tree, TreeFile picture) {
+        Pattern link = Pattern.compile("[(/]" + Pattern.quote(picture.name()) + "\\)");
+        return tree.markdown().anyMatch(page -> link.matcher(page.text()).find());
     }
 
     private static boolean isResource(TreeFile file) {

@@ -82,14 +82,6 @@ record Tree(List<TreeFile> files) {
         return files.stream().filter(file -> file.path().equals(path)).findFirst();
     }
 
-    /** Whether a file or a directory has this path. */
-    boolean has(String path) {
-        return path.isEmpty()
-                || files.stream()
-                        .map(TreeFile::path)
-                        .anyMatch(existing -> existing.equals(path) || existing.startsWith(path + "/"));
-    }
-
     private static String nameOf(Path path) {
         Path name = path.getFileName();
         return name == null ? "" : name.toString();

@@ -1,5 +1,5 @@
 /**
- * Lint checks for the whole repository, run as tests: names, sizes, links, scripts and dependencies between packages.
+ * Lint checks for the whole repository, run as tests: names, sizes, words, scripts and dependencies between packages.
  * Further tests prove that each check of the build fails when it should.
  *
  * <p>A {@link dev.kvorum.tidy.Rule} is a pure function from the repository's files ({@link dev.kvorum.tidy.Tree}) to

@@ -173,27 +173,9 @@ class RulesTest {
     }
 
     @Test
-    void linksToNowhereAreFound() {
-        assertThat(links("[a](missing.md)")).hasSize(1);
-        assertThat(links("[a](#no-such-heading)")).hasSize(1);
-        assertThat(links("[a](../README.md#gone)")).hasSize(1);
-        assertThat(links("[a](../README.md#the-tree) [b](#top) [c](https://example.org) [d](..)"))
-                .isEmpty();
-        assertThat(links("```\n[a](missing.md)\n```")).isEmpty();
-    }
-
-    @Test
     void leftoversAndEmptyFilesAreFound() {
         findsOne(DeadFileRule::check, "a/Ring.java.orig", "x");
         findsOne(DeadFileRule::check, "a/empty.txt", " \n");
-    }
-
-    @Test
-    void pagesWithoutALinkToThemAreFound() {
-        TreeFile page = TreeFile.of("docs/start.md", "# Start");
-        assertThat(DeadFileRule.check(Tree.of(page))).hasSize(1);
-        assertThat(DeadFileRule.check(Tree.of(page, TreeFile.of("README.md", "[start](docs/start.md)"))))
-                .isEmpty();
     }
 
     @Test
@@ -288,11 +270,5 @@ class RulesTest {
 
     private static List<Finding> words(String path, String text) {
         return WordRule.check(Tree.of(TreeFile.of(path, text)));
-    }
-
-    private static List<Finding> links(String text) {
-        return LinkRule.check(Tree.of(
-                TreeFile.of("docs/start.md", "# Top\n\n" + text),
-                TreeFile.of("README.md", "# Kvorum\n\n## The tree\n")));
     }
 }

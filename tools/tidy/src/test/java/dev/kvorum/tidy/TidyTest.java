@@ -15,7 +15,7 @@ class TidyTest {
 
     @Test
     void theCheckoutIsFound() {
-        assertThat(TREE.has("pom.xml")).isTrue();
+        assertThat(TREE.file("pom.xml")).isPresent();
         assertThat(TREE.java()).hasSizeGreaterThan(20);
     }
 
@@ -35,7 +35,6 @@ class TidyTest {
                 rule("open ends have an issue", TextRules::openEnds),
                 rule("nobody signs code", TextRules::authors),
                 rule("users read standard terms", WordRule::check),
-                rule("links lead somewhere", LinkRule::check),
                 rule("nothing is kept that nobody reads", DeadFileRule::check),
                 rule("scripts can be started and nothing else", ScriptRule::executable),
                 rule("POMs bring in what we want", PomRule::check),

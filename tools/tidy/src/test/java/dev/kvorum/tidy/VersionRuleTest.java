@@ -50,6 +50,19 @@ class VersionRuleTest {
                         "a/pom.xml:0", "charts/x/Chart.yaml:2", "docs/a.md:2", "e2e/src/test/resources/pod.yaml:1");
     }
 
+    @Test
+    void theManualInstallsTheVersionOfTheRootPom() {
+        TreeFile page = TreeFile.of("docs/a.md", """
+                helm install a oci://$REGISTRY/charts/kvorum-operator --version 1.1.0
+                docker run $REGISTRY/kv-node:1.1.0
+                docker run $REGISTRY/kv-node:1.2.0
+                """);
+
+        assertThat(VersionRule.followed(Tree.of(POM, page)))
+                .extracting(Finding::line)
+                .containsExactly(1, 2);
+    }
+
     private static List<String> unreleased(String releases, String changelog) {
         Tree tree = Tree.of(POM, TreeFile.of(VersionRule.RELEASES, releases), TreeFile.of("CHANGELOG.md", changelog));
         return VersionRule.unreleased(tree).stream().map(Finding::toString).toList();
