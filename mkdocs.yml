@@ -82,6 +82,7 @@ nav:
     - operating/without-kubernetes.md
   - Back up:
     - operating/backup.md
+    - operating/continuous-backup.md
     - operating/undo.md
   - Change:
     - operating/changing.md
