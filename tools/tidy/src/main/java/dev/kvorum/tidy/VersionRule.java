@@ -19,7 +19,7 @@ final class VersionRule {
     private static final Pattern RELEASE = Pattern.compile(NUMBER + " [0-9a-f]{40}");
     private static final Pattern SECTION = Pattern.compile("(?m)^## (\\S+)");
     private static final Pattern IN_A_NAME =
-            Pattern.compile("(?:(?:kvorum|REGISTRY)/(?:kv-node|operator):|kvorum-operator --version "
+            Pattern.compile("(?:(?:kvorum|REGISTRY)/(?:kv-node|operator):"
                     + "|\\b(?:kvorum-[a-z]+|kv-node|operator)-"
                     + "|kvorum-client:|app.kubernetes.io/version: \"?|^ *\"version\": \")" + NUMBER);
     private static final Pattern IN_THE_CHART = Pattern.compile("^(?:version|appVersion): \"?" + NUMBER);

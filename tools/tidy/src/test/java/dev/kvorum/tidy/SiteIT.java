@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,13 @@ class SiteIT {
         write("docs/README.md", "# Manual\n");
         write("docs/start.md", "# Start\n");
         write("docs/internals/ring.md", "# The ring\n");
+    }
+
+    /** JUnit warns of each link that leads out of its directory. */
+    @AfterEach
+    void removeLinks() throws IOException {
+        Files.deleteIfExists(checkout.resolve("tools/manual"));
+        Files.deleteIfExists(checkout.resolve(".tools"));
     }
 
     @ParameterizedTest

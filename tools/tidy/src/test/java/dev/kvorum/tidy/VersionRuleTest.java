@@ -51,16 +51,12 @@ class VersionRuleTest {
     }
 
     @Test
-    void theManualInstallsTheVersionOfTheRootPom() {
-        TreeFile page = TreeFile.of("docs/a.md", """
-                helm install a oci://$REGISTRY/charts/kvorum-operator --version 1.1.0
-                docker run $REGISTRY/kv-node:1.1.0
-                docker run $REGISTRY/kv-node:1.2.0
-                """);
+    void imagesInARegistryFollowTheRootPom() {
+        TreeFile page = TreeFile.of("docs/a.md", "$REGISTRY/kv-node:1.2.0\n$REGISTRY/kv-node:1.1.0");
 
         assertThat(VersionRule.followed(Tree.of(POM, page)))
                 .extracting(Finding::line)
-                .containsExactly(1, 2);
+                .containsExactly(2);
     }
 
     private static List<String> unreleased(String releases, String changelog) {
