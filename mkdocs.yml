@@ -40,6 +40,7 @@ hooks:
 - tools/manual/github_markdown.py
 - tools/manual/checkout.py
 - tools/manual/publishing.py
+- tools/manual/search.py
 
 validation:
   omitted_files: warn
@@ -81,6 +82,7 @@ nav:
     - operating/without-kubernetes.md
   - Back up:
     - operating/backup.md
+    - operating/continuous-backup.md
     - operating/undo.md
   - Change:
     - operating/changing.md
@@ -231,5 +233,6 @@ nav:
   - changelog.md
   - security.md
   - contributing.md
+  - releasing.md
   - internals/testing.md
   - internals/tools.md
