@@ -1,5 +1,7 @@
 package dev.kvorum.images;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
@@ -21,29 +23,6 @@ import java.util.stream.Stream;
 final class Apt {
 
     private static final Duration LIFE_OF_LISTS = Duration.ofHours(1);
-
-    /** Is read after the computer's configuration, whose proxies stay. Its hooks would need root. */
-    private static final String CONFIGURATION = """
-            #clear APT::Update::Pre-Invoke;
-            #clear APT::Update::Post-Invoke;
-            #clear APT::Update::Post-Invoke-Success;
-            #clear APT::Default-Release;
-            #clear APT::Architectures;
-            APT::Architectures { "amd64"; "arm64"; };
-            APT::Update::Error-Mode "any";
-            APT::Get::AllowUnauthenticated "false";
-            Acquire::AllowInsecureRepositories "false";
-            Acquire::AllowDowngradeToInsecureRepositories "false";
-            Acquire::Languages "none";
-            Acquire::Retries "3";
-            Dir::Cache "%1$s";
-            Dir::State::Lists "%1$s/lists";
-            Dir::State::Status "/dev/null";
-            Dir::Etc::SourceList "%1$s/debian.sources";
-            Dir::Etc::SourceParts "/dev/null";
-            Dir::Etc::Preferences "/dev/null";
-            Dir::Etc::PreferencesParts "/dev/null";
-            """;
 
     private final Path cache;
 
@@ -69,7 +48,7 @@ final class Apt {
     static Apt open(Path cache, String sources, Instant now)
             throws BuildFailedException, IOException, InterruptedException {
         Files.createDirectories(cache.resolve("lists/partial"));
-        Files.writeString(cache.resolve("apt.conf"), CONFIGURATION.formatted(cache));
+        Files.writeString(cache.resolve("apt.conf"), configuration(cache));
         Path file = cache.resolve("debian.sources");
         Path updated = cache.resolve("updated");
         if (!Files.exists(file) || !Files.readString(file).equals(sources)) {
@@ -82,6 +61,31 @@ final class Apt {
             apt.update(updated);
         }
         return apt;
+    }
+
+    /** Is read after the computer's configuration, whose proxies stay. Its hooks would need root. */
+    private static String configuration(Path cache) {
+        return """
+                #clear APT::Update::Pre-Invoke;
+                #clear APT::Update::Post-Invoke;
+                #clear APT::Update::Post-Invoke-Success;
+                #clear APT::Default-Release;
+                #clear APT::Architectures;
+                APT::Architectures { "amd64"; "arm64"; };
+                APT::Update::Error-Mode "any";
+                APT::Get::AllowUnauthenticated "false";
+                Acquire::AllowInsecureRepositories "false";
+                Acquire::AllowDowngradeToInsecureRepositories "false";
+                Acquire::Languages "none";
+                Acquire::Retries "3";
+                Dir::Cache "%1$s";
+                Dir::State::Lists "%1$s/lists";
+                Dir::State::Status "/dev/null";
+                Dir::Etc::SourceList "%1$s/debian.sources";
+                Dir::Etc::SourceParts "/dev/null";
+                Dir::Etc::Preferences "/dev/null";
+                Dir::Etc::PreferencesParts "/dev/null";
+                """.formatted(cache);
     }
 
     private void update(Path updated) throws BuildFailedException, IOException, InterruptedException {
@@ -161,7 +165,8 @@ final class Apt {
                 Path target = Files.readSymbolicLink(link);
                 if (target.isAbsolute()) {
                     Files.delete(link);
-                    Files.createSymbolicLink(link, link.getParent().relativize(files.at(target.toString())));
+                    Files.createSymbolicLink(
+                            link, requireNonNull(link.getParent()).relativize(files.at(target.toString())));
                 }
             }
         }

@@ -24,15 +24,6 @@ final class CommandRuntime {
     private static final String LIBRARIES = "/debian/lib";
     private static final List<String> MODULES = List.of("java.naming", "java.net.http", "java.sql", "jdk.httpserver");
 
-    private static final String SCRIPT = """
-            #!/bin/sh
-            # Starts Java with the C library beside it, because that of this system may be too old. Programs that Java
-            # starts use the system's. Its helper jspawnhelper would too, so Java forks without it.
-            home=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
-            exec "$home%1$s/%2$s" --library-path "$home%1$s" \\
-              "$home/bin/java.real" -Djdk.lang.Process.launchMechanism=FORK "$@"
-            """;
-
     private CommandRuntime() {}
 
     /** Writes the runtime into a directory that is empty or does not exist. */
@@ -53,10 +44,22 @@ final class CommandRuntime {
         }
         Path java = runtime.at("/bin/java");
         Files.move(java, runtime.at("/bin/java.real"));
-        Files.writeString(java, SCRIPT.formatted(LIBRARIES, machine.loaderName()));
+        Files.writeString(java, script(machine));
         Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
+        // These would start with the system's glibc.
         for (String unused : List.of("/bin/keytool", "/bin/jwebserver")) {
             Files.deleteIfExists(runtime.at(unused));
         }
+    }
+
+    private static String script(Machine machine) {
+        return """
+                #!/bin/sh
+                # Starts Java with the C library beside it, because that of this system may be too old. Programs that Java
+                # starts use the system's. Its helper jspawnhelper would too, so Java forks without it.
+                home=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
+                exec "$home%1$s/%2$s" --library-path "$home%1$s" \\
+                  "$home/bin/java.real" -Djdk.lang.Process.launchMechanism=FORK "$@"
+                """.formatted(LIBRARIES, machine.loaderName());
     }
 }
