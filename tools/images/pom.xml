@@ -17,8 +17,7 @@
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-testkit</artifactId></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
     <dependency><groupId>com.google.cloud.tools</groupId><artifactId>jib-core</artifactId><version>${jib.version}</version></dependency>
-    <!-- For the SBOM. Jib uses both too, with Jackson's module for times, which must be of the same version. -->
-    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.26.0</version></dependency>
+    <!-- For the SBOM. Jib uses it too, with the module for times, which must be of the same version. -->
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson.version}</version></dependency>
     <dependency><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jsr310</artifactId><version>${jackson.version}</version><scope>runtime</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><version>${junit.version}</version><scope>test</scope></dependency>

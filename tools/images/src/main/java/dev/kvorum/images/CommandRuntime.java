@@ -55,8 +55,8 @@ final class CommandRuntime {
     private static String script(Machine machine) {
         return """
                 #!/bin/sh
-                # Starts Java with the C library beside it, because that of this system may be too old. Programs that Java
-                # starts use the system's. Its helper jspawnhelper would too, so Java forks without it.
+                # Starts Java with the C library beside it, because that of this system may be too old. Programs that
+                # Java starts use the system's. Its helper jspawnhelper would too, so Java forks without it.
                 home=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
                 exec "$home%1$s/%2$s" --library-path "$home%1$s" \\
                   "$home/bin/java.real" -Djdk.lang.Process.launchMechanism=FORK "$@"

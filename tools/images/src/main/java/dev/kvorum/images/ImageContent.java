@@ -1,21 +1,15 @@
 package dev.kvorum.images;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.kvorum.testkit.Directories;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.zip.GZIPInputStream;
-import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
-import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.archivers.tar.TarFile;
 
 /**
  * What the archive of an image says about the software in it.
@@ -30,43 +24,45 @@ record ImageContent(JsonNode configuration, SortedMap<String, String> files) {
     private static final List<String> REQUIRED =
             List.of(DebianFiles.OS_RELEASE, DebianFiles.DEBIAN_VERSION, JAVA_RELEASE);
 
-    static ImageContent read(Path archive) throws BuildFailedException {
-        var json = new ObjectMapper();
-        try (var tar = new TarFile(archive)) {
-            JsonNode manifest = json.readTree(open(tar, "manifest.json")).path(0);
-            SortedMap<String, String> files = new TreeMap<>();
-            for (JsonNode layer : manifest.path("Layers")) {
-                readLayer(open(tar, layer.asText()), files);
+    static ImageContent read(Path archive) throws BuildFailedException, IOException, InterruptedException {
+        Path work = Files.createTempDirectory("kvorum-image");
+        try {
+            if (!Files.exists(archive)) {
+                throw new BuildFailedException("it does not exist");
             }
-            for (String file : REQUIRED) {
-                if (!files.containsKey(file)) {
-                    throw new IOException("it has no " + file);
-                }
-            }
-            return new ImageContent(
-                    json.readTree(open(tar, manifest.path("Config").asText())), files);
-        } catch (IOException e) {
-            String cause = Files.exists(archive) ? e.getMessage() : "it does not exist";
+            Tool.run(work, List.of("tar", "-xf", archive.toAbsolutePath().toString()));
+            return readUnpacked(work);
+        } catch (BuildFailedException | NoSuchFileException e) {
+            String cause = e instanceof NoSuchFileException missing
+                    ? "it lacks " + work.relativize(Path.of(missing.getFile()))
+                    : e.getMessage();
             throw new BuildFailedException(archive + " is not an image that ./kvorum images has built: " + cause);
+        } finally {
+            Directories.delete(work);
         }
     }
 
-    private static InputStream open(TarFile tar, String name) throws IOException {
-        return tar.getInputStream(tar.getEntries().stream()
-                .filter(entry -> entry.getName().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IOException("it has no " + name)));
-    }
-
-    private static void readLayer(InputStream packed, Map<String, String> files) throws IOException {
-        try (var layer = new TarArchiveInputStream(new GZIPInputStream(packed, 1 << 16))) {
-            for (TarArchiveEntry entry = layer.getNextEntry(); entry != null; entry = layer.getNextEntry()) {
-                String path = "/" + entry.getName();
-                if (entry.isFile() && (REQUIRED.contains(path) || isRecord(path))) {
-                    files.put(path, new String(layer.readAllBytes(), UTF_8));
-                }
-            }
+    private static ImageContent readUnpacked(Path work) throws BuildFailedException, IOException, InterruptedException {
+        var json = new ObjectMapper();
+        JsonNode manifest =
+                json.readTree(Files.readString(work.resolve("manifest.json"))).path(0);
+        Tree root = Tree.fresh(work.resolve("root"));
+        for (JsonNode layer : manifest.path("Layers")) {
+            Tool.run(
+                    root.root(),
+                    List.of("tar", "-xzf", work.resolve(layer.asText()).toString()));
         }
+        SortedMap<String, String> files = new TreeMap<>();
+        for (String file : REQUIRED) {
+            files.put(file, Files.readString(root.at(file)));
+        }
+        for (Path each : Tree.list(root.at(DebianPackage.RECORDS))) {
+            files.put(DebianPackage.RECORDS + "/" + each.getFileName(), Files.readString(each));
+        }
+        return new ImageContent(
+                json.readTree(
+                        Files.readString(work.resolve(manifest.path("Config").asText()))),
+                files);
     }
 
     private static boolean isRecord(String path) {

@@ -40,7 +40,7 @@ record Loader(List<String> prefix) {
                 .at("/usr/bin/qemu-" + present.other().processor());
     }
 
-    /** Runs the program without this process's environment, so that {@code JAVA_TOOL_OPTIONS} cannot change an image. */
+    /** Runs the program in a fixed environment, so that {@code JAVA_TOOL_OPTIONS} cannot change an image. */
     String run(String name, Path program, List<String> arguments)
             throws BuildFailedException, IOException, InterruptedException {
         List<String> command = new ArrayList<>(prefix);

@@ -11,11 +11,11 @@ import java.util.Set;
 sealed interface Request {
 
     String USAGE = """
-            Usage: ./kvorum images [--arch amd64|arm64|all]       Build the images, and print the paths of their archives.
+            Usage: ./kvorum images [--arch amd64|arm64|all]       Build the images, and print their paths.
                    ./kvorum images [--arch amd64|arm64] --command-runtime DIRECTORY
                                                                   Link the Java runtime of the command-line tool.
                    ./kvorum images --emulator                     Print the path of QEMU for the other architecture.
-                   ./kvorum images --learn                        Update the class lists from the running local cluster.
+                   ./kvorum images --learn                        Update the class lists from the local cluster.
             """;
 
     record Build(List<Machine> machines) implements Request {}

@@ -29,7 +29,7 @@ public final class Sbom {
     }
 
     /** Takes Maven's list in JSON, the file to write, and the archives of the images. */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         if (arguments.length < 3) {
             System.err.println("kvorum: the arguments are BOM.json OUT.json ARCHIVE…");
             System.exit(2);
@@ -43,7 +43,8 @@ public final class Sbom {
         }
     }
 
-    static void write(Path list, List<Path> archives, Path out) throws BuildFailedException, IOException {
+    static void write(Path list, List<Path> archives, Path out)
+            throws BuildFailedException, IOException, InterruptedException {
         var sbom = new Sbom(read(list));
         for (Path archive : archives) {
             sbom.add(ImageContent.read(archive));
