@@ -141,7 +141,9 @@ nav:
   - Clients:
     - reference/resp.md
     - reference/redis-commands.md
-    - reference/key-commands.md
+    - reference/redis-differences.md
+    - reference/redis-tools.md
+    - reference/redis-extensions.md
     - reference/tracking.md
     - reference/http.md
     - reference/watch.md
@@ -163,6 +165,7 @@ nav:
     - reference/backup-files.md
   - Commands:
     - reference/command.md
+    - reference/key-commands.md
     - reference/launcher.md
     - reference/bench.md
 - Internals:
