@@ -18,10 +18,9 @@ final class VersionRule {
     private static final Pattern REVISION = Pattern.compile("<revision>(.*)</revision>");
     private static final Pattern RELEASE = Pattern.compile(NUMBER + " [0-9a-f]{40}");
     private static final Pattern SECTION = Pattern.compile("(?m)^## (\\S+)");
-    private static final Pattern IN_A_NAME =
-            Pattern.compile("(?:(?:kvorum|REGISTRY)/(?:kv-node|operator):"
-                    + "|\\b(?:kvorum-[a-z]+|kv-node|operator)-"
-                    + "|kvorum-client:|app.kubernetes.io/version: \"?|^ *\"version\": \")" + NUMBER);
+    private static final Pattern IN_A_NAME = Pattern.compile("(?:(?:kvorum|REGISTRY)/(?:kv-node|operator):"
+            + "|\\b(?:kvorum-[a-z]+|kv-node|operator)-"
+            + "|kvorum-client:|app.kubernetes.io/version: \"?|^ *\"version\": \")" + NUMBER);
     private static final Pattern IN_THE_CHART = Pattern.compile("^(?:version|appVersion): \"?" + NUMBER);
     private static final Pattern OF_A_MODULE =
             Pattern.compile("<artifactId>kvorum[a-z-]*</artifactId>\\s*<version>\\d");
