@@ -514,8 +514,13 @@ final class ThreeLanes {
     }
 
     private void drain() {
+        int resumptions = 0;
         while (!inputs.isEmpty()) {
             Input next = inputs.remove();
+            resumptions = next.input instanceof ReplicationInput.Resumed ? resumptions + 1 : 0;
+            if (resumptions > 1_000_000) {
+                throw new AssertionError("node " + next.node + " resumes endlessly, which would block its event loop");
+            }
             LaneMachine machine = running.get(next.node);
             if (machine != null) {
                 machine.step(nowMs, next.input, effect -> perform(next.node, effect));

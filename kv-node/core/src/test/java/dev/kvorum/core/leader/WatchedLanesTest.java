@@ -3,6 +3,7 @@ package dev.kvorum.core.leader;
 import static dev.kvorum.core.leader.ThreeLanes.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.lane.LeaderMessage;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.WatchMessage;
@@ -17,6 +18,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
@@ -136,6 +138,26 @@ class WatchedLanesTest {
         assertThat(client.keys).hasSize(99);
         assertThat(client.events).isEqualTo(99);
         assertThat(client.cursor).isNotNull();
+    }
+
+    @Test
+    void theEndOfATrackingLogWaitsIdlyForARoundThatCannotBeProposedYet() {
+        write("k", new Operation.Add(1));
+        nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted;
+        for (int round = 0; round < 3; round++) {
+            nodes.submit(0, key("k"), new Operation.Add(1));
+            nodes.run(0);
+        }
+        List<WatchMessage.Answer> answers = new ArrayList<>();
+        var question = new WatchMessage.FindLogEnd(0, SlotRange.ofSlot(key("k").slot()), false);
+        nodes.tell(DOOR, new ReplicationInput.AskLeader(askers.size(), 0, question));
+        askers.add(answers::add);
+        nodes.run(50);
+        assertThat(answers).isEmpty();
+
+        nodes.lost = _ -> false;
+        nodes.run(1_000);
+        assertThat(answers).singleElement().isInstanceOf(WatchMessage.LogPosition.class);
     }
 
     @Test

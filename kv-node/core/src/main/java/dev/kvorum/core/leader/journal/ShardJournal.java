@@ -308,8 +308,10 @@ public final class ShardJournal {
         long askedRound = sent() + 1;
         long[] awaited = {Long.MAX_VALUE};
         return () -> {
-            if (listener.oldestIntentRound().orElse(Long.MAX_VALUE) > askedRound) {
-                awaited[0] = Math.min(awaited[0], rounds.isWanted() ? sent() + 1 : sent());
+            // Hurries only once. This is asked after each resumption, and hurrying asks for one, so a round that has to
+            // wait for earlier ones would never let the event loop's turn end.
+            if (awaited[0] == Long.MAX_VALUE && listener.oldestIntentRound().orElse(Long.MAX_VALUE) > askedRound) {
+                awaited[0] = rounds.isWanted() ? sent() + 1 : sent();
                 rounds.hurry(awaited[0]);
             }
             return decided() >= awaited[0];
