@@ -21,8 +21,15 @@ import picocli.CommandLine.Option;
 public final class StatusCommand extends ClusterCommand implements Callable<Integer> {
 
     private static final int MAX_ROWS = 12;
-    private static final Set<String> GOOD_IF_FALSE =
-            Set.of("Degraded", "Progressing", "ScalingLimited", "UpdateAvailable", "ShardTooLarge", "BackupPrefixShared", "Paused", "Asleep");
+    private static final Set<String> GOOD_IF_FALSE = Set.of(
+            "Degraded",
+            "Progressing",
+            "ScalingLimited",
+            "UpdateAvailable",
+            "ShardTooLarge",
+            "BackupPrefixShared",
+            "Paused",
+            "Asleep");
 
     @Option(names = "--all", description = "List every node, even if there are more than " + MAX_ROWS + ".")
     boolean listsAll;

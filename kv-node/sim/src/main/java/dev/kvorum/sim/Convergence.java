@@ -84,8 +84,8 @@ final class Convergence {
     }
 
     /**
-     * A sweep that has read the key just before its last write goes on to its end, and is followed by a rest of 1 ms for
-     * 32 bytes, and by the next sweep. With the simulator's small pages, a throttled sweep takes nearly as long as that.
+     * A sweep that has read the key just before its last write goes on to its end. A rest of 1 ms for 32 bytes follows,
+     * and the next sweep. With the simulator's small pages, a throttled sweep takes nearly as long as the rest.
      */
     private long sweepUs(Key key) {
         return voters.apply(key).stream()

@@ -142,8 +142,8 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
     }
 
     /**
-     * A restore without its bucket or point fails, so that it neither holds up the jobs behind it nor starts by surprise
-     * months later.
+     * A restore without its bucket or point fails, so that it neither holds up the jobs behind it nor starts by
+     * surprise months later.
      */
     public JobStatus refused(NodeAdminException e, Instant now) {
         boolean mayPass = !e.isMalformed() && !e.code().matches("bucket_unknown|no_point");
