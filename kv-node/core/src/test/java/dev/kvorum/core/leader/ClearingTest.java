@@ -14,6 +14,9 @@ import dev.kvorum.core.lane.WatchMessage.ClearSince;
 import dev.kvorum.core.lane.WatchMessage.Cleared;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
 import dev.kvorum.core.lane.clear.ClearMarks;
+import dev.kvorum.core.lane.log.LogNews;
+import dev.kvorum.core.lane.log.LogOrder;
+import dev.kvorum.core.lane.log.LoggedMark;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.leader.journal.KeptJournal;
@@ -95,6 +98,25 @@ class ClearingTest {
         assertThat(count()).isOne();
         assertThat(notices).isEmpty();
         assertThat(IntStream.range(0, 3)).noneMatch(node -> nodes.leaders(node).hasMarks(SHARD));
+    }
+
+    @Test
+    void aMarkThatWasDecidedWhileTheNodeRecordedNothingReachesTheChangeLog() {
+        write(A);
+        clear(0);
+        List<LoggedMark> logged = new ArrayList<>();
+        nodes.others = (node, effect) -> {
+            if (effect instanceof ReplicationEffect.Logged(LogNews.Batch batch)) {
+                batch.objects().entrySet().stream()
+                        .filter(entry -> LoggedMark.isMark(entry.getKey()))
+                        .forEach(entry -> logged.add(LoggedMark.of(entry.getKey(), entry.getValue())));
+            }
+        };
+
+        nodes.tell(0, new ReplicationInput.LogOrdered(new LogOrder(1, 1, 2, 500, 1_000)));
+        nodes.run(600);
+
+        assertThat(logged).extracting(LoggedMark::slots).containsExactly(SLOTS);
     }
 
     @Test
