@@ -147,8 +147,9 @@ managers_for() {
       break
     fi
   done
-  # Debian's JDK works only after its installation scripts have run.
-  if [ -n "$debian" ] && [ "$1" != jdk ] && command -v apt-get >/dev/null; then echo apt-get; fi
+  # Debian's JDK works only after its installation scripts have run, and its jq only with its libraries installed.
+  case $1 in jdk | jq) return ;; esac
+  if [ -n "$debian" ] && command -v apt-get >/dev/null; then echo apt-get; fi
 }
 
 remove_interrupted_fetches() {
