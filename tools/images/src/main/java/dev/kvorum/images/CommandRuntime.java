@@ -58,6 +58,8 @@ final class CommandRuntime {
                 # Starts Java with the C library beside it, because that of this system may be too old. Programs that
                 # Java starts use the system's. Its helper jspawnhelper would too, so Java forks without it.
                 home=$(dirname -- "$(dirname -- "$(readlink -f -- "$0")")")
+                # If this names another JVM's libraries, Java starts its own program again, which here is the loader.
+                [ -z "${LD_LIBRARY_PATH:-}" ] || export LD_LIBRARY_PATH="$home/lib/server:$LD_LIBRARY_PATH"
                 exec "$home%1$s/%2$s" --library-path "$home%1$s" \\
                   "$home/bin/java.real" -Djdk.lang.Process.launchMechanism=FORK "$@"
                 """.formatted(LIBRARIES, machine.loaderName());

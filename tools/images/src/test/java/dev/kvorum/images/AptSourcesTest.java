@@ -14,13 +14,17 @@ class AptSourcesTest {
 
     @Test
     void aDebianMachineLendsItsMirrorsButNotItsRelease() {
-        String sources = AptSources.derive("""
+        String own = """
                 Debian cdrom://disc/
                 Debian Backports https://backports.example/
                 Debian https://mirror.example/debian/
                 Debian https://second.example/debian/
                 Debian-Security mirror+file:/etc/apt/mirrors/security.list/
-                """, KEYS);
+                """;
+        String sources = AptSources.derive(
+                AptSources.mirror(own, "Debian").orElseThrow(),
+                AptSources.mirror(own, "Debian-Security").orElseThrow(),
+                KEYS);
         assertThat(sources.lines().filter(line -> line.matches("(URIs|Suites|Signed-By): .*")))
                 .containsExactly(
                         "URIs: https://mirror.example/debian/",
@@ -32,9 +36,14 @@ class AptSourcesTest {
     }
 
     @Test
-    void anotherDistributionUsesDebiansPublicMirrors() {
-        assertThat(AptSources.derive("", KEYS).lines().filter(line -> line.startsWith("URIs:")))
-                .containsExactly("URIs: http://mirror.example/debian/", "URIs: http://mirror.example/debian-security/");
+    void anotherDistributionUsesTheMirrorThatDebootstrapKnows(@TempDir Path directory) throws Exception {
+        Path script = directory.resolve("debootstrap");
+        Files.writeString(script, "#!/bin/sh\nDEF_MIRROR=\"http://usual.example/debian\"\n");
+
+        assertThat(AptSources.mirror("", "Debian")).isEmpty();
+        assertThat(AptSources.usualMirror(script)).isEqualTo("http://usual.example/debian");
+        Files.writeString(script, "#!/bin/sh\n");
+        assertThatThrownBy(() -> AptSources.usualMirror(script)).hasMessageContaining(AptSources.SETTING);
     }
 
     @Test
@@ -43,7 +52,8 @@ class AptSourcesTest {
         assertThatThrownBy(() -> AptSources.in(file)).hasMessageContaining("which is not a file");
         Files.writeString(file, "deb https://mirror.example/debian trixie main\n");
         assertThatThrownBy(() -> AptSources.in(file)).hasMessageContaining(".sources files");
-        Files.writeString(file, AptSources.derive("", KEYS));
-        assertThat(AptSources.in(file)).isEqualTo(AptSources.derive("", KEYS));
+        String sources = AptSources.derive("https://mirror.example/debian", "https://mirror.example/security", KEYS);
+        Files.writeString(file, sources);
+        assertThat(AptSources.in(file)).isEqualTo(sources);
     }
 }
