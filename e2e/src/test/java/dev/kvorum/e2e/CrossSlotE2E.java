@@ -13,7 +13,6 @@ import dev.kvorum.e2e.leader.CrossSlotLoad;
 import dev.kvorum.testkit.Pause;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +45,10 @@ class CrossSlotE2E {
 
     @BeforeEach
     void start() throws IOException {
-        Path library = LoopbackFilter.buildLibrary(ground.home());
+        // The stand-in would redirect a value that begins with /tmp into the pod's volume.
+        String libraries = ":" + LoopbackFilter.buildLibrary(ground.home());
         ground.apply(Files.readString(ground.home().resolve("e2e/src/test/resources/cross-slot.yaml"))
-                .replace("$LIBRARY", library.toString()));
+                .replace("$LIBRARY", libraries));
         cluster = new ScaledCluster(ground, "small");
         load = new CrossSlotLoad(cluster::nodes, "redis:3", 2);
     }

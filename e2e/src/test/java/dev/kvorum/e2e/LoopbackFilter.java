@@ -41,7 +41,6 @@ final class LoopbackFilter implements AutoCloseable {
 
     /** Builds the library that the nodes need in {@code LD_PRELOAD}. Without it, packets do not show their sender. */
     static Path buildLibrary(Path home) {
-        // The stand-in would redirect a path under /tmp into the pod's volume.
         Path library = home.resolve("e2e/target/own-address.so");
         Shell.run("gcc", "-shared", "-fPIC", "-o", library.toString(), home + "/e2e/src/test/resources/own-address.c")
                 .mustSucceed();
