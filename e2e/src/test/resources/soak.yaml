@@ -1,12 +1,4 @@
 # The cluster of SoakE2E.
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata: {name: soak-backups}
-spec:
-  accessModes: [ReadWriteMany]
-  resources:
-    requests: {storage: 10Gi}
----
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster
 metadata: {name: $NAME}
@@ -38,7 +30,7 @@ spec:
     - {name: LD_PRELOAD, value: "libjemalloc.so.2:$LIBRARIES"}
     # A new node's optimizing compiler would take the cores of the healthy nodes, which on real hosts have their own.
     - {name: JAVA_TOOL_OPTIONS, value: "-XX:+AlwaysPreTouch -XX:MarkSweepDeadRatio=0 -XX:TieredStopAtLevel=1"}
-  redis: true
+  shardedRedis: true
   buckets:
   - {name: default}
   - {name: lww, conflict: lww}
@@ -46,6 +38,9 @@ spec:
   - {name: locks, mode: leader}
   - {name: cache, mode: leader, oneSlot: true, maxPairBytes: 131072, maxBytes: 8Mi}
   - {name: spread, mode: leader, crossSlot: true, scripts: true}
+  - {name: single, redis: true}
+  # Recovery points of the sharded Redis are restored into this one.
+  - {name: past, redis: true, crossSlot: true}
   $MORE
 ---
 apiVersion: kvorum.dev/v1alpha1
@@ -61,10 +56,18 @@ spec:
   - {bucket: locks, allow: [read, write]}
   - {bucket: cache, allow: [read, write]}
   - {bucket: spread, allow: [read, write]}
+  - {bucket: past, allow: [read, write]}
 ---
 apiVersion: kvorum.dev/v1alpha1
 kind: KVUser
 metadata: {name: $NAME-jobs}
+spec:
+  cluster: {name: $NAME}
+  defaultBucket: single
+---
+apiVersion: kvorum.dev/v1alpha1
+kind: KVUser
+metadata: {name: $NAME-shop}
 spec:
   cluster: {name: $NAME}
   defaultBucket: redis

@@ -43,7 +43,7 @@ final class S3Server implements AutoCloseable {
 
     S3Server(Path directory, String podAddress) throws IOException {
         this.directory = directory;
-        Files.createDirectories(directory.resolve("backups"));
+        Files.createDirectories(objects());
         address = Node.addressOfTestsFor(podAddress);
         try (ServerSocket free = new ServerSocket(0, 0, address)) {
             port = free.getLocalPort();
@@ -53,9 +53,23 @@ final class S3Server implements AutoCloseable {
 
     /** The value of {@code spec.backup.store}, as JSON with single quotes. */
     String store() {
+        return "{'encryptionSecret': 'backup-key', 's3': " + s3() + "}";
+    }
+
+    /** The value of the store's field {@code s3}, which is also valid YAML. */
+    String s3() {
         return """
-                {'encryptionSecret':'backup-key','s3':{'bucket':'backups','region':'us-east-1',
-                 'endpoint':'http://%s','pathStyle':true,'credentialsSecret':'s3-keys'}}""".formatted(endpoint());
+                {'bucket': 'backups', 'region': 'us-east-1', 'endpoint': 'http://%s', 'pathStyle': true, \
+                'credentialsSecret': 's3-keys'}""".formatted(endpoint());
+    }
+
+    /** The directory with the bucket's objects. */
+    Path objects() {
+        return directory.resolve("backups");
+    }
+
+    long pid() {
+        return process.pid();
     }
 
     private String endpoint() {

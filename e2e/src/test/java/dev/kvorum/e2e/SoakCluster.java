@@ -1,11 +1,13 @@
 package dev.kvorum.e2e;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.client.ClientOptions;
 import dev.kvorum.client.ClientSecurity;
 import dev.kvorum.client.KvorumClient;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.StandInGround;
 import dev.kvorum.e2e.leader.RoamingClient;
+import dev.kvorum.e2e.soak.CachingReader;
 import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.RedisTalk.Said;
@@ -16,6 +18,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
 import java.io.File;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,6 +33,13 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisSocketFactory;
+import redis.clients.jedis.RedisProtocol;
+import redis.clients.jedis.csc.Cache;
+import redis.clients.jedis.csc.CacheConnection;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** A cluster of {@code soak.yaml} on the stand-in, with its users. Each zone's first node has a {@link LoopVolume}. */
 final class SoakCluster implements AutoCloseable {
@@ -44,16 +54,19 @@ final class SoakCluster implements AutoCloseable {
     private final String name;
     private final SortedMap<String, LoopVolume> volumes = new TreeMap<>();
     private final SlowSyncs syncs = new SlowSyncs();
+    private final Crashes crashes;
     private final Vertx vertx;
     private final AdminClient admin;
     private final Binding app;
     private final Binding jobs;
+    private final Binding shop;
     private volatile List<Node> nodes;
 
     /** @param more further fields of the KVCluster's spec, in one line of YAML */
     SoakCluster(StandInGround ground, String name, String more) throws IOException {
         this.ground = ground;
         this.name = name;
+        this.crashes = new Crashes(ground, name);
         ZONES.forEach(zone -> ground.run("cordon", zone));
         ground.apply(Files.readString(ground.home().resolve("e2e/src/test/resources/soak.yaml"))
                 .replace("$NAME", name)
@@ -66,6 +79,7 @@ final class SoakCluster implements AutoCloseable {
         await(name + " is ready", () -> field(".status.phase").equals("Ready"));
         app = user("app");
         jobs = user("jobs");
+        shop = user("shop");
         admin = AdminClient.overTls(ground, name);
         nodes = ground.running(name);
         if (!Files.readString(Path.of("/proc", nodes.getFirst().process(), "maps"))
@@ -79,6 +93,14 @@ final class SoakCluster implements AutoCloseable {
                         .setHostsRefreshPeriod(1_000)
                         .setQueryTimeout(100)
                         .addServer("127.0.0.1:9")));
+    }
+
+    StandInGround ground() {
+        return ground;
+    }
+
+    Crashes crashes() {
+        return crashes;
     }
 
     String name() {
@@ -107,9 +129,9 @@ final class SoakCluster implements AutoCloseable {
         return new SlowLinks(nodes.getFirst().address().replaceFirst("\\d+\\.\\d+$", "0.0/16"), 7600, 7601);
     }
 
-    /** The node that leads the Redis bucket, which is the last on the path of a read. */
+    /** The node that leads the single-shard Redis, which is the last on the path of a read. */
     Node redisLeader() {
-        return Awaitility.await("the Redis bucket has a leader")
+        return Awaitility.await("the single-shard Redis has a leader")
                 .atMost(LIMIT)
                 .ignoreException(RoamingClient.Unavailable.class)
                 .until(this::findRedisLeader, Optional::isPresent)
@@ -117,7 +139,7 @@ final class SoakCluster implements AutoCloseable {
     }
 
     private Optional<Node> findRedisLeader() {
-        try (RoamingClient client = client("redis")) {
+        try (RoamingClient client = client("single")) {
             List<Said> reply = client.call("KV.EXPLAIN", "GET", "absent").elements();
             if (!RoamingClient.isNull(reply.getFirst())
                     || reply.getLast().elements().isEmpty()) {
@@ -148,8 +170,8 @@ final class SoakCluster implements AutoCloseable {
     }
 
     /** The id of the oldest backup in the store. Ids begin with their time. */
-    String oldestBackup() {
-        return subdirectories(directoryOf("soak-backups").resolve(name).toFile())
+    String oldestBackup(S3Server store) {
+        return subdirectories(store.objects().resolve(name).toFile())
                 .flatMap(SoakCluster::subdirectories)
                 .filter(backup -> new File(backup, "manifest.json").exists())
                 .map(File::getName)
@@ -160,6 +182,11 @@ final class SoakCluster implements AutoCloseable {
 
     private static Stream<File> subdirectories(File directory) {
         return Stream.of(Objects.requireNonNull(directory.listFiles(File::isDirectory)));
+    }
+
+    /** What the node says of the change log. It is empty if the node does not answer. */
+    JsonNode changeLog(Node node) {
+        return admin.look(node, "/admin/v1/node").path("changeLog");
     }
 
     boolean isReady(Node node) {
@@ -188,10 +215,12 @@ final class SoakCluster implements AutoCloseable {
 
     /** A client on the single endpoint, which connects to any node, whether that is healthy or not. */
     RoamingClient client(String bucket) {
-        return client(bucket, () -> {
-            List<Node> all = nodes;
-            return all.get(ThreadLocalRandom.current().nextInt(all.size()));
-        });
+        return client(bucket, this::anyNode);
+    }
+
+    private Node anyNode() {
+        List<Node> all = nodes;
+        return all.get(ThreadLocalRandom.current().nextInt(all.size()));
     }
 
     /** A client that stays with one node, whose address outlasts restarts. */
@@ -210,12 +239,37 @@ final class SoakCluster implements AutoCloseable {
     }
 
     private RoamingClient client(String bucket, Supplier<Node> node) {
-        Binding user = bucket.equals("redis") ? jobs : app;
-        return new RoamingClient(() -> new RedisTalk(
-                                user.secure(RedisTalk.connect(node.get().address(), RoamingClient.PORT, HUNG)))
-                        .prepare("AUTH", user.username(), user.password())
-                        .prepare("KV.BUCKET", bucket))
-                .withFullDisks();
+        return new RoamingClient(() -> new RedisTalk(connect(node.get(), bucket))).withFullDisks();
+    }
+
+    /** A connection that has authenticated, and has chosen the bucket. */
+    Socket connect(Node node, String bucket) throws IOException {
+        Binding user = userOf(bucket);
+        Socket socket = user.secure(RedisTalk.connect(node.address(), RoamingClient.PORT, HUNG));
+        new RedisTalk(socket).prepare("AUTH", user.username(), user.password()).prepare("KV.BUCKET", bucket);
+        return socket;
+    }
+
+    /** A connection of Jedis to any node, for a Redis bucket that is a user's default. */
+    Connection cachingConnection(String bucket, Cache cache) {
+        Binding user = userOf(bucket);
+        JedisSocketFactory sockets = () -> {
+            try {
+                return user.secure(RedisTalk.connect(anyNode().address(), RoamingClient.PORT, CachingReader.TIMEOUT));
+            } catch (IOException failed) {
+                throw new JedisConnectionException(failed);
+            }
+        };
+        var config = DefaultJedisClientConfig.builder()
+                .protocol(RedisProtocol.RESP3)
+                .timeoutMillis((int) CachingReader.TIMEOUT.toMillis())
+                .user(user.username())
+                .password(user.password());
+        return new CacheConnection(sockets, config.build(), cache);
+    }
+
+    private Binding userOf(String bucket) {
+        return bucket.startsWith("redis") ? shop : bucket.equals("single") ? jobs : app;
     }
 
     KvorumClient javaClient() {
@@ -253,7 +307,8 @@ final class SoakCluster implements AutoCloseable {
     public void close() {
         vertx.close().await();
         admin.close();
-        ground.run("delete", "kvc/" + name, "kvuser/" + name + "-app", "kvuser/" + name + "-jobs", "--wait=false");
+        String user = "kvuser/" + name;
+        ground.run("delete", "kvc/" + name, user + "-app", user + "-jobs", user + "-shop", "--wait=false");
         await("the nodes have stopped", () -> findNodes().isEmpty());
         volumes.values().forEach(LoopVolume::close);
         syncs.close();

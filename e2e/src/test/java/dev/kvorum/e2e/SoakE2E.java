@@ -17,12 +17,14 @@ import dev.kvorum.e2e.soak.Throughput;
 import dev.kvorum.e2e.soak.Timeline;
 import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.Shell;
 import dev.kvorum.testkit.SlowLinks;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,13 +33,15 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The soak test: a {@link SoakLoad} under {@link SoakFaults}, on a cluster with TLS, users, backups and autoscaling.
- * The load has a rush in each cycle of about half an hour, for which the cluster grows to six nodes. The first cycle
- * fills the caches. A node that is never restarted must then need no more resources in the last cycle than in the
- * second. In the end, a new cluster is restored from the last backup, and must hold all that was acknowledged.
- * A miss of {@link Availability} fails the test only then, so that one run shows all of them.
+ * The soak test: a {@link SoakLoad} under {@link SoakFaults}, on a cluster with TLS, users, continuous backup and
+ * autoscaling. The load has a rush in each cycle of about half an hour, for which the cluster grows to six nodes. The
+ * first cycle fills the caches. A node that is never restarted must then need no more resources in the last cycle than
+ * in the second. In the end, new clusters are restored from the last recovery point and from the last backup, and must
+ * hold all that was acknowledged. A miss of {@link Availability} or of the {@link SoakChangeLog} fails the test only
+ * then, so that one run shows all of them.
  */
 @Needs({Ability.LOOPBACK_FILTER, Ability.LOOP_DEVICES, Ability.SIX_NODES})
 @Order(Grounds.AFTER_DEMO)
@@ -55,7 +59,6 @@ class SoakE2E {
     private static final int MAX_MEMORY_GROWTH_MIB = 24;
 
     private static final Duration REST = Duration.ofSeconds(8);
-    private static final Duration ROUND_TRIP = Duration.ofMillis(1);
     private static final Duration SYNC = Duration.ofMillis(2);
 
     private final StandInGround ground = (StandInGround) Grounds.empty();
@@ -69,26 +72,24 @@ class SoakE2E {
     private final Throughput throughput = new Throughput();
     private final Timeline timeline = new Timeline(() -> ScaledCluster.secondsSince(this.begunNs));
     private long begunNs = System.nanoTime();
+    private String oldestBackup = "";
 
-    private record Ended(SoakLoad load, String survivor, String lastBackup) {}
+    private record Ended(SoakLoad load, String survivor, Instant lastPoint, String lastBackup) {}
 
     @Test
-    void faultsAndResizesLoseNothingAndLeakNothing() throws IOException {
+    void faultsAndResizesLoseNothingAndLeakNothing(@TempDir Path objects) throws IOException {
         assumeTrue(SlowLinks.isAvailable(), "iptables is not installed");
+        assumeTrue(Shell.has("rclone"), "rclone is not installed");
         Directories.delete(directory);
         Files.createDirectories(directory);
-        try (Closeable _ = this::cleanUp) {
-            Ended ended = soak();
+        ground.apply(S3Server.SECRETS);
+        try (Closeable _ = this::cleanUp;
+                var store = new S3Server(objects, StandInGround.FIRST_NODE)) {
+            Ended ended = soak(store);
             List<Measure> grown = grownOn(ended.survivor);
-            String backup = ended.lastBackup;
-            String restore = "restore: {backup: " + backup + ", store: {claimName: soak-backups, prefix: soak}}";
-            try (SoakCluster restored = new SoakCluster(ground, "restored", restore)) {
-                ended.load.verify(restored::client);
-                new SoakFaults(ground, restored, timeline, SEED).assertNoCrash();
-                assertThat(SoakRecorder.loggedErrors(logs, restored.name())).isEmpty();
-            }
-            note("A new cluster was restored from the last backup, " + backup + ", and holds the same.");
-            assertThat(misses).as("the misses of availability").isEmpty();
+            verifyRestored("replayed", "at: '" + ended.lastPoint + "'", store, ended.load);
+            verifyRestored("restored", "backup: " + ended.lastBackup, store, ended.load);
+            assertThat(misses).as("the misses").isEmpty();
             assertThat(grown).as("what has grown").isEmpty();
             writePage("passed");
         } catch (IOException | RuntimeException | AssertionError failure) {
@@ -101,44 +102,66 @@ class SoakE2E {
     private void cleanUp() throws IOException {
         System.out.println("The plots are in " + directory.resolve("index.html"));
         Files.copy(logs.resolve("operator.log"), directory.resolve("operator.txt"));
-        ground.kubectl("delete", "pvc/soak-backups", "--wait=false");
+        ground.kubectl("delete", "secret/s3-keys", "secret/backup-key");
     }
 
-    private Ended soak() throws IOException {
-        String backups = "backup: {store: {claimName: soak-backups, prefix: soak}, schedule: '*/2 * * * *',"
+    /** Without a key, because nodes that lack the optimizing compiler would encrypt in plain Java. */
+    private static String fieldOf(S3Server store) {
+        return "store: {s3: " + store.s3() + ", prefix: soak}";
+    }
+
+    private void verifyRestored(String name, String source, S3Server store, SoakLoad load) throws IOException {
+        try (var restored = new SoakCluster(ground, name, "restore: {" + source + ", " + fieldOf(store) + "}")) {
+            load.verify(restored::client);
+            restored.crashes().assertNone();
+            assertThat(SoakRecorder.loggedErrors(logs, name)).isEmpty();
+        }
+        note("A new cluster was restored with " + source + ", and holds the same.");
+    }
+
+    private Ended soak(S3Server store) throws IOException {
+        String backups = "backup: {" + fieldOf(store) + ", schedule: '*/2 * * * *', continuous: {},"
                 + " rehearse: '5-59/10 * * * *', fullEvery: 10m, keep: 20m}";
         try (var cluster = new SoakCluster(ground, "soak", backups);
                 var links = cluster.slowLinks();
-                var load = new SoakLoad(cluster::client, throughput, SEED)) {
+                var load = new SoakLoad(cluster::client, throughput, SEED);
+                var log = new SoakChangeLog(ground, cluster, load, timeline, SEED)) {
             List<Node> firstNodes = cluster.findNodes();
-            load.start(cluster.javaClient());
-            links.delay(ROUND_TRIP);
+            load.start(cluster.javaClient(), cluster::cachingConnection);
+            links.delay(SoakFaults.ROUND_TRIP);
             cluster.syncs().delayAll(SYNC);
             load.awaitProgress();
+            log.awaitPointAfter(Instant.now());
             cluster.allowSixNodes();
             begunNs = System.nanoTime();
             for (Node node : firstNodes) {
                 load.startOn(node.name(), bucket -> cluster.clientOf(node, bucket), availability, timeline);
             }
-            var faults = new SoakFaults(ground, cluster, timeline, SEED);
+            var faults = new SoakFaults(cluster, links, store, timeline, SEED);
             Run run;
             try (Closeable _ = () -> noteTotals(cluster, load, faults);
                     var recorder = new SoakRecorder(cluster, timeline, throughput, logs, directory)) {
-                run = new Run(cluster, load, faults, recorder);
+                run = new Run(cluster, load, faults, recorder, log);
                 for (int cycle = 0; cycle < CYCLES; cycle++) {
                     run.runCycle(60.0 * MINUTES / CYCLES);
+                    assertBackupsExpire(cluster.oldestBackup(store));
                 }
                 while (MINUTES >= CYCLE_MINUTES && !faults.hasInjectedEachKind()) {
                     run.disturb();
                 }
             }
-            return new Ended(load, cluster.survivor(), run.endUnharmed());
+            return run.endUnharmed();
         }
+    }
+
+    private void assertBackupsExpire(String oldest) {
+        assertThat(oldest).as("the oldest backup, as others expire").isGreaterThan(oldestBackup);
+        oldestBackup = oldest;
     }
 
     private void noteTotals(SoakCluster cluster, SoakLoad load, SoakFaults faults) {
         note(faults.count() + " faults and " + 2 * cycles.size() + " resizes have ended.");
-        note("Availability was missed " + misses.size() + " times.");
+        note("Availability or recovery points were missed " + misses.size() + " times.");
         misses.forEach(this::note);
         note("Operations that succeeded: " + load.done());
         note("Operations that failed, by error: " + load.failed());
@@ -152,14 +175,15 @@ class SoakE2E {
         private final SoakLoad load;
         private final SoakFaults faults;
         private final SoakRecorder recorder;
+        private final SoakChangeLog log;
         private final Node survivor;
-        private String oldestBackup = "";
 
-        Run(SoakCluster cluster, SoakLoad load, SoakFaults faults, SoakRecorder recorder) {
+        Run(SoakCluster cluster, SoakLoad load, SoakFaults faults, SoakRecorder recorder, SoakChangeLog log) {
             this.cluster = cluster;
             this.load = load;
             this.faults = faults;
             this.recorder = recorder;
+            this.log = log;
             this.survivor = cluster.findNodes().getFirst();
         }
 
@@ -181,9 +205,6 @@ class SoakE2E {
                         .as("the last rehearsal")
                         .isNotEqualTo(rehearsed);
             }
-            String oldest = cluster.oldestBackup();
-            assertThat(oldest).as("the oldest backup, as others expire").isGreaterThan(oldestBackup);
-            oldestBackup = oldest;
             cycles.add(new Timeline.Span(from, timeline.now()));
         }
 
@@ -210,23 +231,23 @@ class SoakE2E {
         void disturb() throws IOException {
             SoakFaults.Injected fault = faults.injectNext();
             load.awaitProgress();
-            judge(fault);
+            Availability.Verdict verdict = availability.judge(fault.span(), fault.healthy());
+            System.out.printf("%5.0f s:   %s%n", timeline.now(), verdict.summary());
+            verdict.misses().forEach(miss -> noteMiss(fault, miss));
             assertThat(cluster.findNodes()).as("the running nodes").contains(survivor);
             noteBackupJobs();
             writePage("running");
             // The sample stalls the node, which needs the rest to get its homes back before the next fault.
             recorder.sampleHeap(survivor);
             Pause.of(REST);
+            log.judge(fault).ifPresent(miss -> noteMiss(fault, miss));
+            log.restoreAround(fault);
         }
 
-        private void judge(SoakFaults.Injected fault) {
-            Availability.Verdict verdict = availability.judge(fault.span(), fault.healthy());
-            System.out.printf("%5.0f s:   %s%n", timeline.now(), verdict.summary());
-            for (String miss : verdict.misses()) {
-                System.out.printf("%5.0f s:   MISSED: %s%n", timeline.now(), miss);
-                misses.add("During the %s at %.0f s, %s."
-                        .formatted(fault.title(), fault.span().from(), miss));
-            }
+        private void noteMiss(SoakFaults.Injected fault, String miss) {
+            System.out.printf("%5.0f s:   MISSED: %s%n", timeline.now(), miss);
+            misses.add("During the %s at %.0f s, %s."
+                    .formatted(fault.title(), fault.span().from(), miss));
         }
 
         /** The operator keeps only the last few objects, so they are collected as the run goes. */
@@ -239,26 +260,39 @@ class SoakE2E {
             assertThat(cluster.field(".status.backup.rehearsalFailure")).isEmpty();
         }
 
-        /** Returns the id of the last backup. */
-        String endUnharmed() throws IOException {
+        /**
+         * The last writes must be in the change log alone, so no backup may follow them before the last point. One
+         * precedes them, because the log may miss sloppy writes from the time of a fault.
+         */
+        Ended endUnharmed() throws IOException {
+            ground.patchSpec(cluster.name(), "{'backup':{'schedule':null,'rehearse':null}}");
+            log.finishRestore();
+            backUp("base");
+            log.awaitPointAfter(Instant.now());
             load.close();
             load.assertRight();
             load.verify(cluster::client);
             note("No answer was wrong, no connection hung, and the cluster holds all that was acknowledged.");
-            ground.declare("KVBackup", "last", "cluster: soak");
-            SoakCluster.await(
-                    "the last backup has ended",
-                    () -> List.of("Completed", "Failed", "Partial")
-                            .contains(ground.get("kvbackup/last")
-                                    .at("/status/phase")
-                                    .asText()));
-            JsonNode status = ground.get("kvbackup/last").path("status");
-            assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Completed");
-            ground.run("delete", "kvbackup/last");
+            Instant lastPoint = log.awaitPointAfter(Instant.now());
+            note(log.summary());
+            String lastBackup = backUp("last");
             noteBackupJobs();
-            faults.assertNoCrash();
+            cluster.crashes().assertNone();
             assertThat(SoakRecorder.loggedErrors(directory, cluster.name())).isEmpty();
             note("No process crashed, and no node logged an error.");
+            return new Ended(load, cluster.survivor(), lastPoint, lastBackup);
+        }
+
+        /** Returns the backup's id. */
+        private String backUp(String name) {
+            ground.declare("KVBackup", name, "cluster: " + cluster.name());
+            SoakCluster.await(
+                    "the backup " + name + " has ended",
+                    () -> List.of("Completed", "Failed", "Partial")
+                            .contains(ground.read("{.status.phase}", "kvbackup/" + name)));
+            JsonNode status = ground.get("kvbackup/" + name).path("status");
+            assertThat(status.path("phase").asText()).as("%s", status).isEqualTo("Completed");
+            ground.run("delete", "kvbackup/" + name);
             return status.path("backup").asText();
         }
     }

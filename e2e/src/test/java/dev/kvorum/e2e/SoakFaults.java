@@ -1,33 +1,28 @@
 package dev.kvorum.e2e;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.StandInGround;
+import dev.kvorum.e2e.soak.StalledClients;
 import dev.kvorum.e2e.soak.Timeline;
 import dev.kvorum.testkit.Cleanup;
 import dev.kvorum.testkit.CpuCgroups;
 import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.Shell;
+import dev.kvorum.testkit.SlowLinks;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Injects one fault at a time, and tells its own kills from crashes. Every kind occurs once before any occurs again.
+ * Injects one fault at a time. Every kind occurs once before any occurs again.
  * The seed fixes their order, and what is drawn for each.
  */
 final class SoakFaults {
@@ -47,7 +42,11 @@ final class SoakFaults {
         STARVED_CPU("starved CPU"),
         PACKET_LOSS("packet loss"),
         HUNG_OPERATOR("hung operator"),
-        HUNG_API_SERVER("hung API server");
+        HUNG_API_SERVER("hung API server"),
+        SLOW_LINKS("slowdown of all links"),
+        STOPPED_STORE("stop of the backup store"),
+        HUNG_STORE("hang of the backup store"),
+        STALLED_CLIENTS("stall of some clients");
 
         private final String title;
 
@@ -56,8 +55,11 @@ final class SoakFaults {
         }
     }
 
-    /** @param healthy those of the zones' first nodes that had to serve during the fault */
-    record Injected(String title, Timeline.Span span, List<String> healthy) {}
+    /**
+     * @param healthy those of the zones' first nodes that had to serve during the fault
+     * @param recovered when all nodes served again
+     */
+    record Injected(String title, Timeline.Span span, List<String> healthy, Instant begun, Instant recovered) {}
 
     /** @param excused the nodes that need not serve, which are all if several have failed */
     private record Effect(String detail, List<Node> excused) {}
@@ -72,22 +74,25 @@ final class SoakFaults {
     /** Long enough to judge availability, and too short for a liveness probe to restart a node. */
     private static final Duration OUTAGE = Duration.ofSeconds(25);
 
+    /** What the links between nodes take while they have no fault. */
+    static final Duration ROUND_TRIP = Duration.ofMillis(1);
+
     private final StandInGround ground;
     private final SoakCluster cluster;
     private final Timeline timeline;
     private final SplittableRandom seeds;
     private final List<Kind> due = new ArrayList<>();
-    private final Map<String, Integer> killsByPodUid = new HashMap<>();
-    private final Set<String> retiredPodUids = new HashSet<>();
-    private String operator;
+    private final SlowLinks links;
+    private final S3Server store;
     private int count;
 
-    SoakFaults(StandInGround ground, SoakCluster cluster, Timeline timeline, long seed) {
-        this.ground = ground;
+    SoakFaults(SoakCluster cluster, SlowLinks links, S3Server store, Timeline timeline, long seed) {
+        this.ground = cluster.ground();
         this.cluster = cluster;
         this.timeline = timeline;
         this.seeds = new SplittableRandom(seed);
-        this.operator = ground.operator();
+        this.links = links;
+        this.store = store;
     }
 
     int count() {
@@ -108,7 +113,8 @@ final class SoakFaults {
         Node leader = cluster.redisLeader();
         List<Cleanup> reservations = reserveCpu();
         double from = timeline.now();
-        System.out.printf("%5.0f s: %s, at %s%n", from, kind.title, Instant.now());
+        Instant begun = Instant.now();
+        System.out.printf("%5.0f s: %s, at %s%n", from, kind.title, begun);
         Effect effect = new Effect("did not end", List.of());
         try {
             effect = inject(kind, leader, seeds.split());
@@ -124,8 +130,8 @@ final class SoakFaults {
         SoakCluster.await(
                 "all nodes are ready", () -> cluster.findNodes().stream().allMatch(cluster::isReady));
         SoakCluster.await("all nodes serve", () -> cluster.findNodes().stream().allMatch(cluster::serves));
-        assertNoCrash();
-        return new Injected(kind.title, span, healthy);
+        cluster.crashes().assertNone();
+        return new Injected(kind.title, span, healthy, begun, Instant.now());
     }
 
     /** A process that starts would otherwise take most of the two cores, whereas a pod has a CPU of its own. */
@@ -139,34 +145,7 @@ final class SoakFaults {
         return reservations;
     }
 
-    /** Kubernetes counts a restart when a container ends by itself or is killed, but not when its pod is deleted. */
-    void assertNoCrash() {
-        for (JsonNode pod : pods()) {
-            assertThat(pod.at("/status/containerStatuses/0/restartCount").asInt())
-                    .as("the restarts of %s, with %s", pod.at("/metadata/name"), pod.at("/status/containerStatuses"))
-                    .isLessThanOrEqualTo(killsByPodUid.getOrDefault(uid(pod), 0) + (mayBeRetired(pod) ? 1 : 0));
-        }
-        assertThat(ground.operator()).as("the operator's process").isEqualTo(operator);
-    }
-
-    /**
-     * A node that was down when it was retired exits once. Its log shows that only until the next restart, and a
-     * scale-down may delete the pod at any moment.
-     */
-    private boolean mayBeRetired(JsonNode pod) {
-        if (pod.at("/status/containerStatuses/0/restartCount").asInt() > killsByPodUid.getOrDefault(uid(pod), 0)) {
-            String log = ground.kubectl(
-                            "logs", "--previous", pod.at("/metadata/name").asText())
-                    .out();
-            if (log.contains("the node was retired")
-                    || !pods().findValuesAsText("uid").contains(uid(pod))) {
-                retiredPodUids.add(uid(pod));
-            }
-        }
-        return retiredPodUids.contains(uid(pod));
-    }
-
-    /** The faults that slow a node down strike the leader of the Redis bucket, on which most depends. */
+    /** The faults that slow a node down strike the leader of the single-shard Redis, on which most depends. */
     private Effect inject(Kind kind, Node leader, SplittableRandom random) throws IOException {
         List<Node> all = cluster.findNodes();
         List<Node> mortal = all.stream()
@@ -192,7 +171,40 @@ final class SoakFaults {
             case PACKET_LOSS -> losePackets(leader, all, random.nextInt(10, 30));
             case HUNG_OPERATOR -> pause(ground.running("operator").getFirst(), OUTAGE);
             case HUNG_API_SERVER -> pause(ground.running("stand-in").getFirst(), OUTAGE);
+            case SLOW_LINKS -> slowLinks(Duration.ofMillis(random.nextLong(20, 60)));
+            case STOPPED_STORE -> stopStore();
+            case HUNG_STORE -> pause(new Node("the S3 server", Long.toString(store.pid()), ""), OUTAGE);
+            case STALLED_CLIENTS -> stallClients(all);
         };
+    }
+
+    private Effect slowLinks(Duration roundTrip) {
+        links.delay(roundTrip);
+        try {
+            Pause.of(OUTAGE);
+        } finally {
+            links.delay(ROUND_TRIP);
+        }
+        return new Effect("round trips of " + roundTrip.toMillis() + " ms", List.of());
+    }
+
+    private Effect stopStore() throws IOException {
+        store.kill();
+        Pause.of(OUTAGE);
+        store.startAgain();
+        return new Effect("the S3 server refuses connections", List.of());
+    }
+
+    private Effect stallClients(List<Node> all) throws IOException {
+        try (var clients = new StalledClients(cluster.client("redis"))) {
+            for (Node node : all) {
+                if (cluster.firstNodes().contains(node.name())) {
+                    clients.stall(cluster.connect(node, "redis"), cluster.connect(node, "redis"));
+                }
+            }
+            Pause.of(OUTAGE);
+            return new Effect("they got " + clients.resume() + " values afterwards", List.of());
+        }
     }
 
     private Effect removeNames() throws IOException {
@@ -226,22 +238,17 @@ final class SoakFaults {
     }
 
     private Effect kill(List<Node> victims) {
-        assertNoCrash();
-        for (JsonNode pod : pods()) {
-            if (victims.stream()
-                    .anyMatch(victim -> victim.name().equals(Node.of(pod).name()))) {
-                killsByPodUid.merge(uid(pod), 1, Integer::sum);
-            }
-        }
+        cluster.crashes().expectKills(victims);
         victims.forEach(victim -> process(victim).ifPresent(ProcessHandle::destroyForcibly));
         victims.forEach(this::awaitReplaced);
         return new Effect(names(victims), victims);
     }
 
     private Effect killOperator() {
+        String operator = ground.operator();
         ground.killOperator();
         ground.awaitOperatorAfter(operator, SoakCluster.LIMIT);
-        operator = ground.operator();
+        cluster.crashes().onOperatorReplaced();
         return new Effect("the operator", List.of());
     }
 
@@ -275,7 +282,7 @@ final class SoakFaults {
     /** The operator's own rolling restart would not spare the survivor. */
     private String restartInTurn(List<Node> nodes) {
         for (Node node : nodes) {
-            assertNoCrash();
+            cluster.crashes().assertNone();
             ground.run("delete", "pod/" + node.name(), "--wait=false", "--ignore-not-found");
             awaitReplaced(node);
         }
@@ -302,20 +309,12 @@ final class SoakFaults {
                 <= Integer.parseInt(node.name().substring(dash + 1));
     }
 
-    private JsonNode pods() {
-        return ground.get("pods", "-l", "kvorum.dev/cluster=" + cluster.name()).path("items");
-    }
-
     private static Optional<ProcessHandle> process(Node node) {
         return ProcessHandle.of(pid(node));
     }
 
     private static long pid(Node node) {
         return Long.parseLong(node.process());
-    }
-
-    private static String uid(JsonNode pod) {
-        return pod.at("/metadata/uid").asText();
     }
 
     private static List<Node> in(List<Node> nodes, List<String> zones) {

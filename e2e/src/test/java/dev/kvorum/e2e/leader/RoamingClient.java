@@ -143,7 +143,8 @@ public final class RoamingClient implements AutoCloseable {
                 });
     }
 
-    private void requireExplained(IOException failure) {
+    /** Fails the test if the connection has hung. */
+    public void requireExplained(IOException failure) {
         Throwable cause = failure.getCause();
         if (cause instanceof RedisTalk.ErrorReply) {
             requireSuccess("-" + cause.getMessage());
@@ -153,7 +154,8 @@ public final class RoamingClient implements AutoCloseable {
         }
     }
 
-    private void requireSuccess(String reply) {
+    /** For an error reply, throws {@link Unavailable} if a fault explains it, and otherwise fails the test. */
+    public void requireSuccess(String reply) {
         if (reply.startsWith("-")) {
             close();
             boolean isFull = mayMeetFullDisks && FULL.matcher(reply).lookingAt();

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Availability {
 
-    /** A quorum bucket, a Redis bucket, and one with {@code crossSlot}. */
-    static final List<String> BUCKETS = List.of("default", "redis", "spread");
+    /** A quorum bucket, a single-shard Redis and a sharded one. */
+    static final List<String> BUCKETS = List.of("default", "single", "redis");
 
     static final int REQUESTS_PER_SECOND = 5;
 

@@ -16,9 +16,9 @@ class AvailabilityTest {
     @Test
     void errorsOfTheFirstTenSecondsOfTheSickNodeAndAfterTheFaultDoNotCount() {
         serve("a", 110, 125);
-        availability.onEnded("a", "redis", 109.9, "TIMEOUT");
-        availability.onEnded("sick", "redis", 115, "TIMEOUT");
-        availability.onEnded("a", "redis", 125, "TIMEOUT");
+        availability.onEnded("a", "single", 109.9, "TIMEOUT");
+        availability.onEnded("sick", "single", 115, "TIMEOUT");
+        availability.onEnded("a", "single", 125, "TIMEOUT");
 
         assertThat(availability.judge(FAULT, List.of("a")))
                 .isEqualTo(new Verdict("healthy nodes served at least 100 %", List.of()));
@@ -27,9 +27,9 @@ class AvailabilityTest {
     @Test
     void oneErrorAfterTenSecondsIsAMiss() {
         serve("a", 100, 125);
-        availability.onEnded("a", "spread", 110, "TIMEOUT");
+        availability.onEnded("a", "redis", 110, "TIMEOUT");
 
-        assertThat(misses(FAULT, "a")).containsExactly("a served 100 % in spread, with 1 errors [TIMEOUT]");
+        assertThat(misses(FAULT, "a")).containsExactly("a served 100 % in redis, with 1 errors [TIMEOUT]");
     }
 
     @Test
@@ -38,9 +38,9 @@ class AvailabilityTest {
         serve("b", 90, 121.8);
         serve("b", 125, 140);
         availability.onEnded("b", "default", 124, null);
-        availability.onEnded("b", "spread", 124, null);
+        availability.onEnded("b", "redis", 124, null);
 
-        assertThat(misses(FAULT, "a", "b")).containsExactly("b served 78 % in redis, with 0 errors []");
+        assertThat(misses(FAULT, "a", "b")).containsExactly("b served 78 % in single, with 0 errors []");
     }
 
     @Test
@@ -50,7 +50,7 @@ class AvailabilityTest {
 
     @Test
     void aShortFaultIsJudgedByItsErrorsAlone() {
-        availability.onEnded("a", "redis", 111, "BUSY");
+        availability.onEnded("a", "single", 111, "BUSY");
 
         assertThat(misses(new Span(100, 119), "a")).singleElement().asString().endsWith("[BUSY]");
     }
@@ -65,7 +65,7 @@ class AvailabilityTest {
 
     @Test
     void aMissDoesNotCountAgainstTheNextFault() {
-        availability.onEnded("a", "redis", 120, "TIMEOUT");
+        availability.onEnded("a", "single", 120, "TIMEOUT");
         serve("a", 125, 160);
 
         assertThat(misses(FAULT, "a")).isNotEmpty();

@@ -21,6 +21,10 @@ abstract class JobQueue {
         return new InAList();
     }
 
+    static JobQueue inHashesAndAList() {
+        return new InHashesAndAList();
+    }
+
     static JobQueue inAStream(RoamingClient client) {
         client.call("EVAL", "redis.pcall('XGROUP', 'CREATE', KEYS[1], 'all', '0', 'MKSTREAM')", "1", InAStream.KEY);
         return new InAStream();
@@ -117,7 +121,7 @@ abstract class JobQueue {
         }
     }
 
-    private static final class InAList extends JobQueue {
+    private static class InAList extends JobQueue {
 
         @Override
         void add(RoamingClient client, String job) {
@@ -145,6 +149,25 @@ abstract class JobQueue {
             return RoamingClient.isNull(reply)
                     ? Optional.empty()
                     : Optional.of(new Job(Integer.parseInt(RoamingClient.text(reply)), RoamingClient.text(reply)));
+        }
+    }
+
+    /** The producer pipelines a job's hash and then its id, without a transaction. No id may lack its hash. */
+    private static final class InHashesAndAList extends InAList {
+
+        @Override
+        void add(RoamingClient client, String job) {
+            client.pipeline(List.of(List.of("HSET", "job:" + job, "id", job), List.of("LPUSH", "jobs", job)));
+        }
+
+        @Override
+        void finish(RoamingClient client, String consumer, Job job) {
+            assertThat(RoamingClient.numbers(client.multi(List.of(
+                            List.of("LREM", "jobs:" + consumer, "0", job.handle),
+                            List.of("HGET", "job:" + job.handle, "id"),
+                            List.of("DEL", "job:" + job.handle)))))
+                    .as("the copies, the content and the deletion of %s", job)
+                    .containsExactly(1L, (long) job.number, 1L);
         }
     }
 

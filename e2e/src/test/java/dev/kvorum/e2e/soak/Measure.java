@@ -6,6 +6,7 @@ import java.util.List;
 public enum Measure {
     THROUGHPUT("Throughput, operations a second"),
     LATENCY("Latency, ms"),
+    POINT_AGE("Age of the newest recovery point, s"),
     NODES("Running nodes"),
     MEMORY("Resident memory, MiB"),
     HEAP("Live heap, MiB"),

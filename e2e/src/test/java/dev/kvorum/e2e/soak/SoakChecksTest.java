@@ -3,9 +3,13 @@ package dev.kvorum.e2e.soak;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.e2e.soak.RecoveryPoints.Excuse;
 import dev.kvorum.e2e.soak.Versions.Promise;
 import dev.kvorum.testkit.RedisTalk.Said;
+import java.time.Instant;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** A soak test that passes means something only if its checks reject wrong answers. */
@@ -73,6 +77,52 @@ class SoakChecksTest {
         assertThatThrownBy(() -> jobs.onDelivered(1)).hasMessageContaining("twice");
         jobs.onDelivered(2);
         assertThatThrownBy(jobs::assertComplete).hasMessageContaining("although refused {2}");
+    }
+
+    @Test
+    void aCopyThatLacksAnEarlierIncrementOrHasALaterOneIsRejected() {
+        Increments increments = new Increments("key");
+        increments.onAcknowledged(at(10), at(11), 1);
+        increments.onAcknowledged(at(20), at(21), 2);
+        increments.onAcknowledged(at(30), at(31), 3);
+        increments.assertHasAllBefore(at(21), 1);
+        assertThatThrownBy(() -> increments.assertHasAllBefore(at(22), 1)).hasMessageContaining("stale");
+        assertThatThrownBy(() -> increments.assertHasAllBefore(at(12), 0)).hasMessageContaining("stale");
+        increments.assertHasNoneAfter(at(20), 2);
+        assertThatThrownBy(() -> increments.assertHasNoneAfter(at(19), 2)).hasMessageContaining("too new");
+    }
+
+    @Test
+    void aPartOfALedgerEntryIsRejected() {
+        assertThat(Ledger.value(array(":7", "+OK", "$1 7", "+OK", ":7", "+OK"))).isEqualTo(7);
+        assertThatThrownBy(() -> Ledger.value(array(":7", ":6", ":7"))).hasMessageContaining("ledger");
+        assertThatThrownBy(() -> Ledger.value(array(":1", "$-1", ":1"))).hasMessageContaining("expected a value");
+    }
+
+    @Test
+    void aLongPauseOfPointsOrAGapWithoutAnExcuseIsAMiss() {
+        RecoveryPoints points = new RecoveryPoints();
+        points.onReported(at(0), 0);
+        points.onReported(at(120), 0);
+        assertThat(points.judge(Excuse.NONE)).isEmpty();
+        points.onReported(at(241), 0);
+        assertThat(points.judge(Excuse.SEVERAL_NODES_ENDED)).contains("there was no recovery point for 121 s");
+        points.onReported(at(400), 1);
+        assertThat(points.judge(Excuse.SEVERAL_NODES_ENDED)).isEmpty();
+        points.onReported(at(405), 2);
+        assertThat(points.judge(Excuse.NONE)).contains("the change log got a gap");
+        assertThat(points.anyAfter(at(400), new SplittableRandom(1)))
+                .isEqualTo(new RecoveryPoints.Point(at(400), at(405)));
+    }
+
+    private static Instant at(int second) {
+        return Instant.ofEpochSecond(second);
+    }
+
+    private static Said array(String... heads) {
+        return new Said(
+                "*" + heads.length,
+                Stream.of(heads).map(head -> new Said(head, List.of())).toList());
     }
 
     @Test

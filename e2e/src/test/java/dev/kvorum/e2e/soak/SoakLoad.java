@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.client.KvorumClient;
 import dev.kvorum.e2e.leader.Accounts;
 import dev.kvorum.e2e.leader.RoamingClient;
+import dev.kvorum.e2e.soak.CachingReader.Heartbeat;
 import dev.kvorum.e2e.soak.Versions.Promise;
 import dev.kvorum.testkit.LoadDriver;
 import dev.kvorum.testkit.Pause;
@@ -15,12 +16,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.csc.Cache;
 
 /** Runs the applications in the buckets of {@code soak.yaml}. Requests may fail, but no answer may be wrong. */
 public final class SoakLoad implements AutoCloseable {
@@ -49,6 +53,8 @@ public final class SoakLoad implements AutoCloseable {
     private final Map<String, Long> done = new ConcurrentSkipListMap<>();
     private final Map<String, Long> failed = new ConcurrentSkipListMap<>();
     private final Archive archive = new Archive();
+    private final Ledger ledger = new Ledger();
+    private final List<CachingReader> cachingReaders = new ArrayList<>();
     private final LoadDriver driver;
     private volatile boolean isRush;
 
@@ -59,7 +65,8 @@ public final class SoakLoad implements AutoCloseable {
         this.driver = LoadDriver.onVirtualThreads(seed);
     }
 
-    public void start(KvorumClient java) {
+    /** Starts all applications. {@code caching} connects Jedis to a Redis bucket, with a cache. */
+    public void start(KvorumClient java, BiFunction<String, Cache, Connection> caching) {
         var watched = new WatchedKeys(java.bucket("locks"));
         watched.awaitBeginning();
         prepare("default", client -> {
@@ -74,7 +81,7 @@ public final class SoakLoad implements AutoCloseable {
             start("keys", bucket, PAUSE_MS, new OverwrittenKeys("key:", 300, new Values(9_000), Promise.LATEST));
         }
         start("keys", "sloppy", PAUSE_MS, new OverwrittenKeys("key:", 300, new Values(9_000), Promise.EVENTUAL));
-        start("keys", "redis", 3 * PAUSE_MS, new OverwrittenKeys("key:", 30, new Values(500_000), Promise.LATEST));
+        start("keys", "single", 3 * PAUSE_MS, new OverwrittenKeys("key:", 30, new Values(500_000), Promise.LATEST));
         for (String prefix : List.of("page:", "image:")) {
             var keys = new OverwrittenKeys(prefix, 1_000, new Values(60_000), Promise.LATEST_OR_EVICTED);
             start("cached " + prefix.replace(':', 's'), "cache", PAUSE_MS / 2, keys);
@@ -83,25 +90,28 @@ public final class SoakLoad implements AutoCloseable {
             start("sessions", bucket, PAUSE_MS / 2, new Sessions());
             start("counter", bucket, PAUSE_MS, new OwnCounter(false, "counter"));
         }
-        start("counter", "redis", PAUSE_MS, new OwnCounter(true, "left", "right"));
+        start("counter", "single", PAUSE_MS, new OwnCounter(true, "left", "right"));
         start("counter", "spread", PAUSE_MS, new OwnCounter(true, "left", "right"));
-        startQueue("list jobs", "redis", JobQueue.inAList());
-        startQueue("list jobs", "spread", JobQueue.inAList());
-        startQueue("stream jobs", "redis", prepare("redis", JobQueue::inAStream));
-        start("histories", "redis", 4 * PAUSE_MS, new Histories());
+        startQueue("list jobs", "single", JobQueue.inAList());
+        startQueue("pipelined jobs", "redis:3", JobQueue.inHashesAndAList());
+        startQueue("stream jobs", "single", prepare("single", JobQueue::inAStream));
+        start("histories", "single", 4 * PAUSE_MS, new Histories());
         startTransfers();
+        start("ledger entries", "redis", PAUSE_MS, ledger);
+        startCaches("redis", caching, Heartbeat.PING, Heartbeat.ECHO);
+        startCaches("single", caching, Heartbeat.ECHO);
         start("watched writes", "locks", PAUSE_MS, watched);
     }
 
     /**
      * Starts the clients by which a node's {@link Availability} is judged. Those of two nodes write 450 KB a second to
-     * the Redis bucket. If its leader stores nothing, they fill its journal of 3 MiB before the judged time begins.
+     * the single-shard Redis. If its leader stores nothing, they fill its journal of 3 MiB before they are judged.
      */
     public void startOn(
             String node, Function<String, RoamingClient> ofNode, Availability availability, Timeline timeline) {
         Duration interval = Duration.ofSeconds(1).dividedBy(Availability.REQUESTS_PER_SECOND);
         for (String bucket : Availability.BUCKETS) {
-            int bytes = bucket.equals("redis") ? 60_000 : 8_000;
+            int bytes = bucket.equals("single") ? 60_000 : 8_000;
             var keys = new OverwrittenKeys(node + ":", 100, new Values(bytes, bytes), Promise.LATEST);
             var client = new Client("keys through " + node + " in " + bucket, bucket, keys.inTurn());
             RoamingClient connection = ofNode.apply(bucket);
@@ -160,6 +170,16 @@ public final class SoakLoad implements AutoCloseable {
         }
     }
 
+    /** Checks a copy of the sharded Redis that was restored to this point, and says what it holds. */
+    public String verifyCopy(RoamingClient copy, RecoveryPoints.Point point) {
+        long[] entries = new long[1];
+        copy.untilAnswered(PATIENCE, () -> {
+            Accounts.audit(copy);
+            entries[0] = ledger.verifyCopy(copy, point);
+        });
+        return "the accounts have their sum, and the ledger has " + entries[0] + " entries";
+    }
+
     /** The operations that have succeeded, by kind. */
     public Map<String, Long> done() {
         return done;
@@ -175,15 +195,27 @@ public final class SoakLoad implements AutoCloseable {
         start(kind + " added", bucket, PAUSE_MS, queue.producer());
     }
 
+    private void startCaches(String bucket, BiFunction<String, Cache, Connection> caching, Heartbeat... heartbeats) {
+        var counters = new CachedCounters();
+        start("writes of cached keys", bucket, 2 * PAUSE_MS, counters);
+        for (Heartbeat heartbeat : heartbeats) {
+            var reader = new CachingReader(counters, heartbeat, cache -> caching.apply(bucket, cache));
+            cachingReaders.add(reader);
+            // Each PING makes the leaders of all shards confirm their terms.
+            int pauseMs = heartbeat == Heartbeat.PING ? 5 * PAUSE_MS : PAUSE_MS;
+            start("cached reads after " + heartbeat, bucket, pauseMs, reader);
+        }
+    }
+
     private void startTransfers() {
-        prepare("spread", client -> {
+        prepare("redis", client -> {
             Accounts.open(client);
             return client;
         });
-        start("transfers by MULTI", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByMulti));
-        start("transfers by WATCH", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByWatch));
-        start("transfers by script", "spread", 3 * PAUSE_MS, onAccounts(Accounts::transferByScript));
-        start("audits", "spread", 8 * PAUSE_MS, onAccounts(Accounts::auditInAnyWay));
+        start("transfers by MULTI", "redis", 3 * PAUSE_MS, onAccounts(Accounts::transferByMulti));
+        start("transfers by WATCH", "redis", 3 * PAUSE_MS, onAccounts(Accounts::transferByWatch));
+        start("transfers by script", "redis", 3 * PAUSE_MS, onAccounts(Accounts::transferByScript));
+        start("audits", "redis", 8 * PAUSE_MS, onAccounts(Accounts::auditInAnyWay));
     }
 
     private static Application onAccounts(BiPredicate<RoamingClient, SplittableRandom> step) {
@@ -257,5 +289,6 @@ public final class SoakLoad implements AutoCloseable {
     public void close() {
         driver.stop();
         opened.forEach(RoamingClient::close);
+        cachingReaders.forEach(CachingReader::close);
     }
 }
