@@ -1,6 +1,9 @@
 package dev.kvorum.e2e.ground;
 
 import dev.kvorum.testkit.Shell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,12 +32,29 @@ public record Release(Path home, String version) {
         return of(home, System.getProperty("kvorum.e2e.release", ""));
     }
 
-    /** The same for the last release with this version. */
+    /** The same for the last release with this version, or whose commit begins so. */
     public static Release of(Path home, String version) {
         String place = Shell.of(home.resolve("e2e/last-release").toString(), version)
                 .runWithin(BUILD_LIMIT)
                 .outOrFail();
-        return at(Path.of(place.strip()));
+        Path checkout = Path.of(place.strip());
+        // The launcher of the first release cannot tell its version.
+        String line = listed(home).stream()
+                .filter(release -> release.endsWith(" " + checkout.getFileName()))
+                .findFirst()
+                .orElseThrow();
+        return new Release(checkout, line.substring(0, line.indexOf(' ')));
+    }
+
+    /** The lines of {@code releases.txt}, each with a version and a commit. */
+    public static List<String> listed(Path home) {
+        try {
+            return Files.readAllLines(home.resolve("releases.txt")).stream()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
     }
 
     /** Builds the images of node and operator where they are stale, and returns their archives. */
@@ -48,6 +68,10 @@ public record Release(Path home, String version) {
                 .filter(line -> line.endsWith(".tar"))
                 .map(Path::of)
                 .toList();
+    }
+
+    public Path server() {
+        return home.resolve("kv-node/server/target/kvorum-server-" + version + ".jar");
     }
 
     /** The jar of the Java client. */
