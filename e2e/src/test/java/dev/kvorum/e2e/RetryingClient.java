@@ -26,6 +26,7 @@ final class RetryingClient implements AutoCloseable {
     private static final Duration SLOW = Duration.ofMillis(250);
 
     private final Supplier<List<String>> addresses;
+    private final @Nullable String bucket;
     private volatile List<String> hosts;
     private final Map<String, ConcurrentLinkedDeque<Connection>> idle = new ConcurrentHashMap<>();
     private final Map<String, NodeHealth> health = new ConcurrentHashMap<>();
@@ -44,6 +45,12 @@ final class RetryingClient implements AutoCloseable {
      *     node may have a new one
      */
     RetryingClient(Supplier<List<String>> addresses) {
+        this(addresses, null);
+    }
+
+    /** A client whose anonymous connections choose this bucket. */
+    RetryingClient(Supplier<List<String>> addresses, @Nullable String bucket) {
+        this.bucket = bucket;
         this.addresses = addresses;
         this.hosts = List.copyOf(addresses.get());
     }
@@ -143,7 +150,7 @@ final class RetryingClient implements AutoCloseable {
         Binding wanted = binding;
         Connection pooled = reusable(pool, wanted);
         if (pooled != null || wanted == null) {
-            return pooled != null ? pooled : new Connection(new RedisTalk(host, TIMEOUT), null);
+            return pooled != null ? pooled : new Connection(anonymous(host), null);
         }
         // One at a time, or each slow handshake would let more requests begin one, until this JVM finishes none.
         handshake.acquireUninterruptibly();
@@ -153,6 +160,11 @@ final class RetryingClient implements AutoCloseable {
         } finally {
             handshake.release();
         }
+    }
+
+    private RedisTalk anonymous(String host) throws IOException {
+        var talk = new RedisTalk(host, TIMEOUT);
+        return bucket == null ? talk : talk.prepare("KV.BUCKET", bucket);
     }
 
     private @Nullable Connection reusable(ConcurrentLinkedDeque<Connection> pool, @Nullable Binding wanted) {

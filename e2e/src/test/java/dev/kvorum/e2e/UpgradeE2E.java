@@ -39,6 +39,7 @@ class UpgradeE2E {
     private static final int SHARDS = IS_LARGE ? 256 : 16;
     private static final int PER_SECOND = IS_LARGE ? 500 : Grounds.IS_FULL_RUN ? 100 : 20;
     private static final String FIRST = "0.1.0";
+    private static final List<String> REDIS = List.of("single:3", "spread");
     private static final String CLUSTER = "aged";
     private static final String ITS_OWN = "kvorum.dev/cluster=" + CLUSTER;
 
@@ -67,13 +68,15 @@ class UpgradeE2E {
         Release last = Release.last(ground.home());
         try (S3Server s3 = new S3Server(directory, ground)) {
             ground.apply(S3Server.SECRETS);
-            beginWith(last, """
+            boolean hasRedis = !last.version().equals("0.2.0");
+            beginWith(last, (hasRedis ? RedisLoad.BUCKETS : "") + """
                       - {name: shop, mode: leader, oneSlot: true}
                       backup: {store: %s}
-                    """.formatted(s3.store().replace("\n", "").replace("':", "': ")));
+                    """.formatted(s3.store()));
             try (RetryingClient user = userOverTls();
                     CollectionLoad saved = new CollectionLoad(user, "saved-", 100);
-                    CollectionLoad growing = new CollectionLoad(user, "growing-", 100)) {
+                    CollectionLoad growing = new CollectionLoad(user, "growing-", 100);
+                    RedisLoad redis = new RedisLoad(() -> ground.doors(CLUSTER), hasRedis ? REDIS : List.of())) {
                 complete("KVBackup", "full: true");
                 saved.delete();
                 growing.start();
@@ -83,8 +86,38 @@ class UpgradeE2E {
                 });
                 done("%d elements in each collection, over TLS; %d requests tried twice"
                         .formatted(growing.endUnharmed(), user.retries()));
+                done(redis.endUnharmed());
             }
         }
+    }
+
+    @Test
+    void continuousBackupWaitsUntilTheNodesAreUpgraded(@TempDir Path directory) throws Exception {
+        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        try (S3Server s3 = new S3Server(directory, ground)) {
+            ground.apply(S3Server.SECRETS);
+            beginWith(Release.of(ground.home(), "0.3.0"), RedisLoad.BUCKETS + "  backup: {store: " + s3.store() + "}");
+            changeOperator(head);
+            try (RedisLoad redis = new RedisLoad(() -> ground.doors(CLUSTER), REDIS)) {
+                List<Node> before = ground.nodes(CLUSTER);
+                ground.patchSpec(CLUSTER, "{'backup':{'continuous':{}}}");
+                awaitArchiving("False NodesTooOld .*" + CLUSTER + "-zone-.*update spec.image.*");
+                complete("KVBackup", "full: true");
+                ground.awaitReady(CLUSTER, LIMIT);
+                assertThat(ground.nodes(CLUSTER)).as("the running nodes").isEqualTo(before);
+
+                roll(head);
+                awaitArchiving("True .*");
+                done(redis.endUnharmed());
+            }
+        }
+    }
+
+    private void awaitArchiving(String pattern) {
+        SecuredCluster cluster = new SecuredCluster(ground, CLUSTER);
+        await().untilAsserted(() ->
+                assertThat(cluster.condition("kvc/" + CLUSTER, "Archiving")).matches(pattern));
+        done("Archiving is " + cluster.condition("kvc/" + CLUSTER, "Archiving"));
     }
 
     @Test
@@ -114,7 +147,6 @@ class UpgradeE2E {
     }
 
     private void upgradeAndDowngrade(Release last, UnderLoad.Change whileUpgraded) throws Exception {
-
         try (RetryingClient client = new RetryingClient(() -> ground.doors(CLUSTER));
                 OpenLoad values = new OpenLoad(client, "value-", 5 * PER_SECOND, PER_SECOND, 30);
                 CounterLoad counters = new CounterLoad(client, "counter-", PER_SECOND / 5);
