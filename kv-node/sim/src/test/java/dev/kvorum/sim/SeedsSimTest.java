@@ -54,6 +54,7 @@ class SeedsSimTest {
             POINTS, 1651, a new leader answered a waiting question with a commit that had no interval yet
             POINTS, 3004, the wait for a removal had no time for the sweeps themselves
             POINTS, 3815, the first point was awaited while the person cancelled each base
+            POINTS, 4616, the checker took a later renewal in the same round for the result of a commit
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired
             SWARM, 5276, the same for the first manifests on that base
             SWARM, 8944, the log went on without a base, which had expired beside the manifest of a failed backup

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -232,10 +233,17 @@ final class DecidedRounds {
                         .filter(staged -> statesOf(staged).containsKey(revision))
                         .forEach(staged -> result.put(staged, statesOf(staged).get(revision)));
             } else {
-                var next = statesOf(key).higherEntry(part.revision);
-                result.put(key, Renewal.isWithheld(object) && next != null ? next.getValue() : object);
+                result.put(key, Renewal.isWithheld(object) ? renewed(key, part.revision, object) : object);
             }
         });
         return result;
+    }
+
+    /** The key's next state would not do, because a later write may have replaced it within the commit's round. */
+    private KvObject renewed(Key key, long revision, KvObject withheld) {
+        var former = statesOf(key).floorEntry(revision);
+        Sibling value = former == null ? null : former.getValue().latest();
+        Sibling head = Objects.requireNonNull(withheld.latest());
+        return value == null ? withheld : Renewal.of(value, head.hlc(), head.expiresAtMs());
     }
 }
