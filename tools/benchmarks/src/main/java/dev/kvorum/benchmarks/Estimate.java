@@ -24,7 +24,7 @@ record Estimate(double syncs, double zoneBytes) {
             case MIXED -> Optional.of(of(bucket, valueBytes, 50, perSecond));
             case GET -> Optional.of(of(bucket, valueBytes, 0, perSecond));
             case TRANSFER -> Optional.of(of(transfers, COUNTER_BYTES, 100, perSecond));
-            case HOT, HSET, HGET, ZADD, ZRANGE, RPUSH, SCRIPT -> Optional.empty();
+            case HOT, HSET, HGET, ZADD, ZRANGE, RPUSH, SCRIPT, COMMON, UNDECLARED -> Optional.empty();
         };
     }
 

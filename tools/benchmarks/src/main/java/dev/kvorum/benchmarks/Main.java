@@ -71,7 +71,8 @@ public final class Main implements Callable<Integer> {
             names = "--ops",
             split = ",",
             description = "put, get, mixed, hot (reads, half of them of one key); on one large collection"
-                    + " hset, hget, zadd, zrange, rpush; script or transfer (default: put,get,mixed)")
+                    + " hset, hget, zadd, zrange, rpush; the scripts script, transfer, common and undeclared"
+                    + " (default: put,get,mixed)")
     private @Nullable List<String> operations;
 
     @Option(names = "--outstanding", split = ",", defaultValue = "256", description = "requests in flight")
@@ -183,7 +184,7 @@ public final class Main implements Callable<Integer> {
             subject.checkCollectionsAndScripts();
             Subject.require(overload == null, "--overload takes no collections or scripts");
         }
-        if (operations().contains(Operation.TRANSFER.word())) {
+        if (operations().stream().map(Operation::parse).anyMatch(Operation::isTransfer)) {
             subject.checkTransfers();
         }
         Subject.require(

@@ -197,7 +197,7 @@ final class Subject {
     }
 
     void checkTransfers() {
-        require(redis != null || !startsKvorum(), "--ops transfer needs --redis");
+        require(redis != null || !startsKvorum(), "--ops transfer, common and undeclared need --redis");
     }
 
     void checkOverload() {

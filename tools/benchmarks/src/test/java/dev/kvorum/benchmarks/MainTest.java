@@ -88,7 +88,8 @@ class MainTest {
             --redis oneSlot --target valkey             | --redis is only for Kvorum nodes
             --redis sharded                             | --redis takes oneSlot or crossSlot
             --redis oneSlot --leader                    | give one of them
-            --leader --ops transfer                     | --ops transfer needs --redis
+            --leader --ops transfer                     | common and undeclared need --redis
+            --leader --ops put,undeclared               | common and undeclared need --redis
             """)
     void optionsThatMakeNoSenseAreRefused(String arguments, String message) {
         assertThatIllegalArgumentException().isThrownBy(parse(arguments)::check).withMessageContaining(message);

@@ -21,7 +21,11 @@ public enum Operation {
     /** The Lua script of a rate limiter. */
     SCRIPT(Target.COUNTERS),
     /** A Lua script that decrements one counter and increments another. */
-    TRANSFER(Target.COUNTERS);
+    TRANSFER(Target.COUNTERS),
+    /** A transfer to one counter that all requests have in common. */
+    COMMON(Target.COUNTERS),
+    /** A transfer to one of five common counters, whose name the script builds instead of declaring it. */
+    UNDECLARED(Target.COUNTERS);
 
     /** The data on which an operation works. */
     public enum Target {
@@ -55,6 +59,10 @@ public enum Operation {
 
     public Target target() {
         return target;
+    }
+
+    public boolean isTransfer() {
+        return this == TRANSFER || this == COMMON || this == UNDECLARED;
     }
 
     public String word() {

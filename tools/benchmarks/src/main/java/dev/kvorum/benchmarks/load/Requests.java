@@ -22,6 +22,9 @@ public final class Requests {
     private static final byte[] RATE_LIMITER = ascii(
             "local n = redis.call('INCR', KEYS[1]) if n == 1 then redis.call('EXPIRE', KEYS[1], 60) end return n");
     private static final byte[] TRANSFER = ascii("redis.call('DECR', KEYS[1]) return redis.call('INCR', KEYS[2])");
+    private static final byte[] UNDECLARED_TRANSFER =
+            ascii("redis.call('DECR', KEYS[1]) return redis.call('INCR', 'total:' .. ARGV[1])");
+    private static final int UNDECLARED_TOTALS = 5;
 
     private final Workload workload;
     private final byte[] collection;
@@ -62,6 +65,11 @@ public final class Requests {
             case SCRIPT -> command("EVAL", RATE_LIMITER, decimal(1), ascii("count:" + key));
             case TRANSFER ->
                 command("EVAL", TRANSFER, decimal(2), ascii("count:" + key), ascii("count:" + drawNumber()));
+            case COMMON -> command("EVAL", TRANSFER, decimal(2), ascii("count:" + key), ascii("total"));
+            case UNDECLARED -> {
+                byte[] total = decimal(random.nextInt(UNDECLARED_TOTALS));
+                command("EVAL", UNDECLARED_TRANSFER, decimal(1), ascii("count:" + key), total);
+            }
         }
         return read;
     }
@@ -105,7 +113,7 @@ public final class Requests {
     public boolean drawIsRead() {
         return switch (workload.operation()) {
             case GET, HOT, HGET, ZRANGE -> true;
-            case PUT, HSET, ZADD, RPUSH, SCRIPT, TRANSFER -> false;
+            case PUT, HSET, ZADD, RPUSH, SCRIPT, TRANSFER, COMMON, UNDECLARED -> false;
             case MIXED -> random.nextBoolean();
         };
     }
