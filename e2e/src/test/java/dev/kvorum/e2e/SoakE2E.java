@@ -276,6 +276,8 @@ class SoakE2E {
             Instant lastPoint = log.awaitPointAfter(Instant.now());
             note(log.summary());
             String lastBackup = backUp("last");
+            // An idle point has no manifest, and a new cluster refuses a time after the last one. A backup causes one.
+            log.awaitPointAfter(Instant.now());
             noteBackupJobs();
             cluster.crashes().assertNone();
             assertThat(SoakRecorder.loggedErrors(directory, cluster.name())).isEmpty();
