@@ -23,7 +23,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -180,8 +179,24 @@ final class SoakCluster implements AutoCloseable {
                 .orElseThrow();
     }
 
+    /** The name of the change log's oldest file in the store. Names begin with their manifest's number. */
+    String oldestLogFile(S3Server store) {
+        return subdirectories(store.objects().resolve(name).toFile())
+                .flatMap(cluster -> subdirectories(new File(cluster, "log")))
+                .flatMap(group -> entries(new File(group, "files")))
+                .map(File::getName)
+                .sorted()
+                .findFirst()
+                .orElseThrow();
+    }
+
     private static Stream<File> subdirectories(File directory) {
-        return Stream.of(Objects.requireNonNull(directory.listFiles(File::isDirectory)));
+        return entries(directory).filter(File::isDirectory);
+    }
+
+    /** The server removes a directory with its last object, also during a listing. */
+    private static Stream<File> entries(File directory) {
+        return Stream.ofNullable(directory.listFiles()).flatMap(Stream::of);
     }
 
     /** What the node says of the change log. It is empty if the node does not answer. */

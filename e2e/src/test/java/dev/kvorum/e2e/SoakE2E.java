@@ -73,6 +73,7 @@ class SoakE2E {
     private final Timeline timeline = new Timeline(() -> ScaledCluster.secondsSince(this.begunNs));
     private long begunNs = System.nanoTime();
     private String oldestBackup = "";
+    private String oldestLogFile = "";
 
     private record Ended(SoakLoad load, String survivor, Instant lastPoint, String lastBackup) {}
 
@@ -145,6 +146,7 @@ class SoakE2E {
                 for (int cycle = 0; cycle < CYCLES; cycle++) {
                     run.runCycle(60.0 * MINUTES / CYCLES);
                     assertBackupsExpire(cluster.oldestBackup(store));
+                    judgePruning(cluster.oldestLogFile(store));
                 }
                 while (MINUTES >= CYCLE_MINUTES && !faults.hasInjectedEachKind()) {
                     run.disturb();
@@ -157,6 +159,14 @@ class SoakE2E {
     private void assertBackupsExpire(String oldest) {
         assertThat(oldest).as("the oldest backup, as others expire").isGreaterThan(oldestBackup);
         oldestBackup = oldest;
+    }
+
+    private void judgePruning(String oldest) {
+        System.out.printf("%5.0f s: the change log begins with %s%n", timeline.now(), oldest);
+        if (oldest.compareTo(oldestLogFile) <= 0) {
+            misses.add("The change log was not pruned in a whole cycle, and still has " + oldest + ".");
+        }
+        oldestLogFile = oldest;
     }
 
     private void noteTotals(SoakCluster cluster, SoakLoad load, SoakFaults faults) {
