@@ -112,6 +112,9 @@ final class Admission {
     void awaitMemory(Origin origin, ClientRequest request, long deadlineMs) {
         here.explanations.of(origin).onHeld();
         boolean wasHome = isHome(request);
+        if (request.operation() instanceof Operation.Participate) {
+            here.charges.onParticipating(origin);
+        }
         here.charges.await(
                 origin,
                 here.charges.givesUpAtMs(origin, deadlineMs, request.timeoutMs()),

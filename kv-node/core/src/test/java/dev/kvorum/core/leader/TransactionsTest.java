@@ -16,8 +16,11 @@ import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Key;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -271,6 +274,53 @@ class TransactionsTest {
         assertThat(reads).map(this::answer).containsOnly("20");
     }
 
+    /** An answer with locks takes two of them. */
+    private void setLargeValuesBesideB() {
+        IntStream.range(0, 12).forEach(key -> call("SET {b}" + key + " " + "x".repeat(600_000)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void participantsGetMemoryWhileTheirCoordinatorHasTheOverdraft(int reads) {
+        setLargeValuesBesideB();
+        var memory = new OnlyOverdrafts();
+        nodes.machine(0).chargeTo(memory);
+        List<Long> all = IntStream.range(0, reads)
+                .mapToObj(_ -> submit("EXISTS a" + repeated(12, " {b}#")))
+                .toList();
+        assertThat(all).map(this::answer).containsOnly("12");
+        assertThat(memory.taken).isEmpty();
+    }
+
+    @Test
+    void aParticipantIsAskedForAboutAsManyLargeValuesAsItsAnswerTakes() {
+        setLargeValuesBesideB();
+        List<Integer> asked = new ArrayList<>();
+        nodes.withholds = message -> message instanceof TransactionMessage.Lock
+                && !asked.add(message.keys().size());
+        assertThat(call("EXISTS a" + repeated(12, " {b}#"))).isEqualTo("12");
+        assertThat(asked).filteredOn(keys -> keys > 4).containsExactly(12);
+    }
+
+    @Test
+    void aParticipantWithAnOverdraftLoadsLittleMoreThanItsAnswerTakes() {
+        setLargeValuesBesideB();
+        nodes.run(8_000);
+        var memory = new OnlyOverdrafts();
+        memory.taken.addAll(List.of("any", "participant"));
+        nodes.machine(0).chargeTo(memory);
+        long read = submit("EXISTS" + repeated(12, " {b}#") + " a");
+        nodes.run(0);
+        var loads = new AtomicInteger();
+        nodes.beforeLoad = loads::incrementAndGet;
+        nodes.withholds = TransactionMessage.Lock.class::isInstance;
+        memory.taken.clear();
+        nodes.run(50);
+        assertThat(loads.get()).isBetween(2, 4);
+        deliver();
+        assertThat(answer(read)).isEqualTo("12");
+    }
+
     @Test
     void pagesAreReadAheadButCountOnlyUnderTheLockOfTheirKey() {
         call("HSET {b}hash" + repeated(2_000, " field# old"));
@@ -303,5 +353,35 @@ class TransactionsTest {
         assertThat(call("MGET a b c")).isEqualTo("1 1x nil");
         closing.reopen();
         assertThat(writes).map(this::answer).containsOnly("OK");
+    }
+
+    /** A node on which each request that is not small needs an overdraft. */
+    private static final class OnlyOverdrafts implements NodeMemory {
+        final Set<String> taken = new HashSet<>();
+
+        @Override
+        public boolean grow(long fromBytes, long toBytes) {
+            return toBytes <= SMALL_BYTES;
+        }
+
+        @Override
+        public boolean takeOverdraft() {
+            return taken.add("any");
+        }
+
+        @Override
+        public void releaseOverdraft() {
+            taken.remove("any");
+        }
+
+        @Override
+        public boolean takeParticipantOverdraft() {
+            return taken.add("participant");
+        }
+
+        @Override
+        public void releaseParticipantOverdraft() {
+            taken.remove("participant");
+        }
     }
 }

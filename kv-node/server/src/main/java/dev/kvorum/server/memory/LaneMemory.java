@@ -55,6 +55,16 @@ public final class LaneMemory implements NodeMemory {
     }
 
     @Override
+    public boolean takeParticipantOverdraft() {
+        return !budget.work().isOverdrawn() && budget.overdraft().takeForParticipant();
+    }
+
+    @Override
+    public void releaseParticipantOverdraft() {
+        budget.overdraft().releaseForParticipant();
+    }
+
+    @Override
     public void announce(long givesUpAtMs) {
         urgency.set(givesUpAtMs);
     }

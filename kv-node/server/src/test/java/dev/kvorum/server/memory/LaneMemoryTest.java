@@ -21,6 +21,16 @@ class LaneMemoryTest {
     }
 
     @Test
+    void oneParticipantAtATimeHasAnOverdraftOfItsOwn() {
+        assertThat(one.takeOverdraft()).isTrue();
+        assertThat(one.takeParticipantOverdraft()).isTrue();
+        assertThat(other.takeParticipantOverdraft()).isFalse();
+        one.releaseParticipantOverdraft();
+        assertThat(other.takeParticipantOverdraft()).isTrue();
+        assertThat(other.takeOverdraft()).isFalse();
+    }
+
+    @Test
     void theOverdraftGoesToTheMostUrgentLaneAndNotToTheOneThatHadIt() {
         assertThat(one.takeOverdraft()).isTrue();
         one.announce(2_000);

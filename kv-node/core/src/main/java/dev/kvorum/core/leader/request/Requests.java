@@ -39,6 +39,8 @@ public final class Requests {
     /** A request that has loaded more keeps its further objects in their compact form. */
     private static final int COMPACT_FROM_BYTES = 2 << 20;
 
+    private static final int FIRST_LOADS = 16;
+
     public final ShardJournal journal;
 
     private final LaneState here;
@@ -185,7 +187,9 @@ public final class Requests {
         }
 
         void pinMore() {
-            while (!job.isAnswered() && !hasLoadedEnough(job) && job.keys.mayLoadMore()) {
+            // A participant that has waited for much memory may have an overdraft, and needs few of its values.
+            int firstLoads = job.isFromLeader() && job.wantedBytes() > MAX_SHOWN_BYTES ? 1 : FIRST_LOADS;
+            while (!job.isAnswered() && !hasLoadedEnough(job) && job.keys.mayLoadMore(firstLoads)) {
                 pin(job.keys.nextToLoad());
             }
         }

@@ -58,6 +58,10 @@ final class LockedKeys {
 
         boolean hasOtherSlots;
         private long horizonMs;
+
+        /** Falls to what one answer has taken, because the participant would load the further keys in vain. */
+        private int maxKeys = MAX_KEYS_OF_REQUEST;
+
         private final List<Key> wanted = new ArrayList<>(2);
         private final ArrayDeque<Listing> toList = new ArrayDeque<>(0);
 
@@ -70,7 +74,7 @@ final class LockedKeys {
         }
 
         List<Key> nextKeys() {
-            return List.copyOf(wanted.subList(0, Math.min(wanted.size(), MAX_KEYS_OF_REQUEST)));
+            return List.copyOf(wanted.subList(0, Math.min(wanted.size(), maxKeys)));
         }
     }
 
@@ -253,7 +257,10 @@ final class LockedKeys {
             bytes += locked.objects().get(at).aboutBytes();
             withheldBytes += Renewal.withheldBytes(locked.objects().get(at));
         }
-        part.wanted.subList(0, locked.objects().size()).clear();
+        int shown = locked.objects().size();
+        boolean wasCut = shown < Math.min(part.wanted.size(), part.maxKeys);
+        part.maxKeys = Math.clamp(wasCut ? shown : 2L * part.maxKeys, 1, MAX_KEYS_OF_REQUEST);
+        part.wanted.subList(0, shown).clear();
         if (!part.lacksNothing()) {
             toAsk.add(part);
         }

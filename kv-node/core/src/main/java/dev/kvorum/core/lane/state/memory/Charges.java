@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What each request of one lane has taken of the {@link NodeMemory}, and the requests that wait for some. A request
- * whose charge cannot grow gives up all that it has loaded, and starts again once its whole need is reserved. So nobody
- * waits while holding memory, and there is no deadlock.
+ * whose charge cannot grow gives up all that it has loaded, and starts again once its whole need is reserved.
+ *
+ * <p>Only the coordinator of a transaction waits while it holds memory, or even the overdraft. The participants for
+ * which it waits have their own queues and their own overdraft, so there is no deadlock.
  */
 public final class Charges {
 
@@ -45,16 +47,21 @@ public final class Charges {
         @Nullable
         NodeId receiver;
 
+        boolean isOfParticipant;
         boolean hasOverdraft;
+        boolean hasParticipantOverdraft;
         boolean hasRoom;
     }
 
     /** Each receiver has its own queues, so that a stalled link holds up no other requests. */
-    private record QueueId(@Nullable NodeId receiver, boolean isSmall, boolean hasRoom) {
+    private record QueueId(@Nullable NodeId receiver, boolean isSmall, boolean hasRoom, boolean isOfParticipants) {
 
         static QueueId of(Charge charge, long bytes) {
             return new QueueId(
-                    charge.receiver, bytes <= NodeMemory.SMALL_BYTES, charge.receiver == null && charge.hasRoom);
+                    charge.receiver,
+                    bytes <= NodeMemory.SMALL_BYTES,
+                    charge.receiver == null && charge.hasRoom,
+                    charge.isOfParticipant);
         }
     }
 
@@ -107,7 +114,7 @@ public final class Charges {
             return true;
         }
         Charge charge = chargeOf(payer);
-        if (charge.hasOverdraft || bytes <= charge.bytes) {
+        if (charge.hasOverdraft || charge.hasParticipantOverdraft || bytes <= charge.bytes) {
             return true;
         }
         charge.wantedBytes = Math.max(bytes, expectedBytes);
@@ -145,6 +152,11 @@ public final class Charges {
     public long wantedBytes(Payer payer) {
         Charge charge = charges.get(payer);
         return charge == null ? 0 : charge.wantedBytes;
+    }
+
+    /** Notes, before it must {@link #await}, that the request is a message of a transaction across slots. */
+    public void onParticipating(Payer payer) {
+        chargeOf(payer).isOfParticipant = true;
     }
 
     /** Queues a request that has dropped all that it had loaded. {@link #resume} runs one of the two callbacks. */
@@ -210,7 +222,7 @@ public final class Charges {
             while (!queue.isEmpty() && queue.element().givesUpAtMs <= nowMs) {
                 due.add(queue.remove().giveUp);
             }
-            while (mayStart(queue) && grow(queue.element().charge, queue.element().charge.wantedBytes)) {
+            while (mayStart(queue) && reserve(queue.element().charge)) {
                 due.add(queue.remove().start);
             }
         });
@@ -255,6 +267,14 @@ public final class Charges {
         return charges.computeIfAbsent(payer, _ -> new Charge());
     }
 
+    private boolean reserve(Charge waiter) {
+        if (grow(waiter, waiter.wantedBytes)) {
+            return true;
+        }
+        waiter.hasParticipantOverdraft = waiter.isOfParticipant && memory.takeParticipantOverdraft();
+        return waiter.hasParticipantOverdraft;
+    }
+
     private boolean grow(Charge charge, long bytes) {
         boolean fits = memory.grow(charge.bytes, bytes);
         charge.bytes = fits ? bytes : charge.bytes;
@@ -275,6 +295,10 @@ public final class Charges {
         if (charge.hasOverdraft) {
             charge.hasOverdraft = false;
             memory.releaseOverdraft();
+        }
+        if (charge.hasParticipantOverdraft) {
+            charge.hasParticipantOverdraft = false;
+            memory.releaseParticipantOverdraft();
         }
     }
 }

@@ -30,6 +30,13 @@ public interface NodeMemory {
 
     default void releaseOverdraft() {}
 
+    /** Asks for a second overdraft, for one participant at a time, because its coordinator may have the first. */
+    default boolean takeParticipantOverdraft() {
+        return true;
+    }
+
+    default void releaseParticipantOverdraft() {}
+
     /** Says when this lane's most urgent waiting request gives up; {@link Long#MAX_VALUE} if none waits. */
     default void announce(long givesUpAtMs) {}
 
