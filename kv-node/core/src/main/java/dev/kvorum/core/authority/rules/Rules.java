@@ -244,15 +244,20 @@ public final class Rules {
     private static CommandResult raise(StateDraft draft, int level) {
         for (NodeEntry node : draft.nodes.values()) {
             if (node.isCurrent() && node.featureLevel() < level) {
-                return new Refused(
-                        RefusalCode.BUILD_TOO_OLD,
-                        "feature level " + level + " is not known to node "
-                                + node.node().name() + ", whose build knows " + node.featureLevel()
-                                + "; roll it first");
+                return new Refused(RefusalCode.BUILD_TOO_OLD, whyBelow(level, node));
             }
         }
         draft.featureLevel = Math.max(draft.featureLevel, level);
         return draft.done();
+    }
+
+    private static String whyBelow(int level, NodeEntry node) {
+        String name = node.node().name();
+        return node.featureLevel() == 0 && node.registered() == null
+                ? "feature level " + level + " must wait for node " + name
+                        + ", which has not registered yet; try again when it has started"
+                : "feature level " + level + " is not known to node " + name + ", whose build knows "
+                        + node.featureLevel() + "; roll it first";
     }
 
     // ---- voters

@@ -358,6 +358,16 @@ class RulesTest {
                 .isEqualTo(RefusalCode.BUILD_TOO_OLD);
     }
 
+    @Test
+    void aRefusedRaiseTellsANodeThatHasNotRegisteredFromAnOldOne() {
+        Cluster young = new Cluster();
+        young.apply(new Found(Cluster.document(3)));
+        assertThat(young.apply(new RaiseFeatureLevel(1)).toString())
+                .contains("has not registered yet")
+                .doesNotContain("roll it");
+        assertThat(cluster.apply(new RaiseFeatureLevel(2)).toString()).contains("whose build knows 1; roll it first");
+    }
+
     // ---- recovery
 
     @Test
