@@ -21,7 +21,8 @@ abstract class BucketCommand extends Subcommand {
     @Option(
             names = {"-b", "--bucket"},
             paramLabel = "NAME",
-            description = "The bucket, or NAME:N for a database of a Redis bucket. Default: the user's default bucket.")
+            description = "The bucket, or NAME:N for a database of a Redis bucket. Default: the user's only bucket, or"
+                    + " its KVUser's default bucket (not with --server), or the bucket 'default'.")
     @Nullable
     String bucket;
 
