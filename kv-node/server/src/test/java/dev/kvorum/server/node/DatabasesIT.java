@@ -157,6 +157,12 @@ class DatabasesIT extends OnRealNodes {
                 .containsOnly("-ERR This instance has cluster support disabled");
         assertThat(ask(0, "CLUSTER INFO;CLUSTER NODES").getLast()).contains("myself,master");
         assertThat(String.join(" ", ask(0, "HELLO 2;CONFIG GET databases"))).contains("standalone", "databases $2 16");
+        assertThat(ask(0, "CONFIG GET hll-*;CONFIG SET hll-sparse-max-bytes 2000;CONFIG GET hll-sparse-max-bytes"))
+                .satisfiesExactly(
+                        before -> assertThat(before).endsWith("hll-sparse-max-bytes $4 3000"),
+                        set -> assertThat(set).isEqualTo("+OK"),
+                        after -> assertThat(after).endsWith("hll-sparse-max-bytes $4 2000"));
+        assertThat(ask(0, "CONFIG SET hll-sparse-max-bytes 3000")).containsExactly("+OK");
         List<String> other = ask(0, "KV.BUCKET default;HELLO 2;SELECT 1;EVAL return 0;RPOPLPUSH a b");
         assertThat(other.get(1)).contains("mode $7 cluster");
         assertThat(other.subList(2, 5)).allMatch(reply -> reply.contains("redis: true"));

@@ -141,6 +141,11 @@ record Settings(NodeView node, ChannelCommands channels, Statistics statistics, 
         settings.put("appendonly", "yes");
         settings.put("cluster-enabled", connection.choices().isSingleServer() ? "no" : "yes");
         settings.put("databases", Integer.toString(databases(connection)));
+        if (bucket != null) {
+            settings.put(
+                    ChannelCommands.SPARSE_SETTING,
+                    Integer.toString(node.broker().maxSparseBytes(bucket.number())));
+        }
         settings.put("latency-monitor-threshold", "0");
         settings.put("maxclients", Integer.toString(connection.loop().config().connections()));
         settings.put("maxmemory", Long.toString(ServerReport.maxMemory(bucket)));
