@@ -46,7 +46,7 @@ public record BucketTraits(
 
     /** Ends an error that a Redis bucket would not have given. The node that words it may not know the user. */
     public static final String REDIS_REMEDY =
-            "; for Redis applications, set redis: true in the KVCluster's spec or, if you authenticate,"
+            "; for Redis applications, set shardedRedis: true in the KVCluster's spec or, if you authenticate,"
                     + " in place of defaultBucket in the KVUser's (docs/redis.md)";
 
     /** Flags in the binary form. With the second, the cache limit follows. */

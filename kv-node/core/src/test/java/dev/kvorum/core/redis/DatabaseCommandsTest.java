@@ -76,8 +76,8 @@ class DatabaseCommandsTest {
         assertThat(redis.call("MOVE", "k", "16").toString()).contains("out of range");
         assertThat(redis.call("COPY", "k", "l", "DB", "-1").toString()).contains("out of range");
         assertThat(redis.call("COPY", "k", "l", "DB").toString()).contains("syntax");
-        assertThat(MemoryRedis.led().call("MOVE", "k", "1").toString()).contains("redis: true");
+        assertThat(MemoryRedis.led().call("MOVE", "k", "1").toString()).contains("shardedRedis: true");
         assertThat(MemoryRedis.led().call("SELECT", "1").toString())
-                .contains("redis: true", "defaultBucket in the KVUser");
+                .contains("shardedRedis: true", "defaultBucket in the KVUser");
     }
 }

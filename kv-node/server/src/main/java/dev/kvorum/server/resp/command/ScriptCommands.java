@@ -97,8 +97,7 @@ record ScriptCommands(KeyCommands keys, NodeScripts scripts, ClusterScripts clus
 
     private static void function(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
         if (connection.session().isQueueing() && !bucket.oneSlot()) {
-            connection.refuse("ERR FUNCTION inside a transaction needs a bucket with oneSlot: true"
-                    + (bucket.isRedis() ? "; send it before MULTI" : BucketTraits.REDIS_REMEDY));
+            connection.refuse("ERR FUNCTION inside a transaction needs a bucket with oneSlot: true; send it before MULTI");
             return;
         }
         Spec spec = Objects.requireNonNull(Specs.named("FUNCTION"));
