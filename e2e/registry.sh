@@ -4,7 +4,7 @@
 
 # trust_registry ADDRESS: makes its certificate, which Go programs that start from now on trust
 trust_registry() {
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 1 -subj /CN=registry \
+  openssl req -x509 -newkey rsa:2048 -nodes -days 1 -subj /CN=registry \
     -addext "subjectAltName=IP:$1" -keyout "$place/registry.key" -out "$place/registry.crt" 2>/dev/null
   cat /etc/ssl/certs/ca-certificates.crt "$place/registry.crt" >"$place/trusted.crt"
   export SSL_CERT_FILE=$place/trusted.crt
