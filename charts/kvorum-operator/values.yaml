@@ -5,6 +5,9 @@ image:
   repository: kvorum/operator
   tag: ""
   pullPolicy: IfNotPresent
+
+# Secrets in the operator's namespace for pulling its image, each as a name or as {name: …}.
+# The nodes do not use them; name theirs in spec.pod.imagePullSecrets of each KVCluster.
 imagePullSecrets: []
 
 # Node image for KVClusters without spec.image. Empty: kvorum/kv-node with the chart's appVersion.

@@ -117,6 +117,7 @@ spec:
         seccompProfile: {type: RuntimeDefault}
       imagePullSecrets:
         - name: registry
+        - name: mirror
       priorityClassName: system-cluster-critical
       nodeSelector:
         kubernetes.io/os: linux

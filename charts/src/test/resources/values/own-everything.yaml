@@ -1,6 +1,6 @@
 # Where a platform team brings its own account, roles, definition, registry and hosts.
 image: {repository: registry.example.org:5000/kvorum/operator, tag: 0.4.0-rc.1, pullPolicy: Always}
-imagePullSecrets: [{name: registry}]
+imagePullSecrets: [{name: registry}, mirror]
 nodeImage: registry.example.org:5000/kvorum/kv-node:0.4.0-rc.1
 replicas: 3
 fullnameOverride: kv
