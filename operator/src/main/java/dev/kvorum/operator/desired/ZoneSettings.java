@@ -154,23 +154,7 @@ public record ZoneSettings(
     }
 
     public ZoneSettings withArchitecture(@Nullable String only) {
-        if (Objects.equals(only, architecture)) {
-            return this;
-        }
-        return new ZoneSettings(
-                rendering,
-                image,
-                resources,
-                config,
-                pod,
-                volumeSize,
-                storageClassName,
-                zones,
-                users,
-                claims,
-                imageNamed,
-                storeClaims,
-                only);
+        return Objects.equals(only, architecture) ? this : with(volumeSize, storageClassName, only);
     }
 
     public boolean names(String zone) {
@@ -228,6 +212,10 @@ public record ZoneSettings(
     }
 
     public ZoneSettings withVolume(String size, @Nullable String className) {
+        return with(size, className, architecture);
+    }
+
+    private ZoneSettings with(String size, @Nullable String className, @Nullable String only) {
         return new ZoneSettings(
                 rendering,
                 image,
@@ -241,7 +229,7 @@ public record ZoneSettings(
                 claims,
                 imageNamed,
                 storeClaims,
-                architecture);
+                only);
     }
 
     /**
