@@ -137,6 +137,24 @@ class SiteIT {
         assertThat(site("index.html")).contains("href=\"https://git.example.com/shop/store\"");
     }
 
+    @Test
+    void aRunWaitsForAnotherInTheSameCheckout() throws IOException, InterruptedException {
+        String whileLocked = """
+                exec 8>.tools/site.lock
+                python3 -c 'import fcntl; fcntl.flock(8, fcntl.LOCK_EX)'
+                tools/site 2>&1 8>&- | {
+                  read -r first
+                  echo "$first"
+                  python3 -c 'import fcntl; fcntl.flock(8, fcntl.LOCK_UN)'
+                  cat
+                }
+                """;
+
+        run(Map.of(), "sh", "-c", whileLocked);
+
+        assertThat(output).startsWith("site: waiting for another run").contains("Documentation built");
+    }
+
     private int build(Map<String, String> variables) throws IOException, InterruptedException {
         return run(variables, checkout.resolve("tools/site").toString());
     }
