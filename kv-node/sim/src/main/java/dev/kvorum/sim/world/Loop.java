@@ -54,6 +54,7 @@ import java.util.function.IntFunction;
 public final class Loop implements LaneLoop.Shell {
 
     private static final int LONGEST_TICK_MS = 40;
+    private static final int MAX_RESUMPTIONS_IN_A_ROW = 100;
 
     final Pins pins;
 
@@ -79,6 +80,7 @@ public final class Loop implements LaneLoop.Shell {
     private Decided known;
     private long lastHandedUs;
     private long tickDueMs;
+    private int resumptionsInARow;
 
     Loop(Node node, int number, Lanes lanes, IntFunction<LaneMachine> machines, BackgroundScheduler background) {
         this.node = node;
@@ -225,6 +227,16 @@ public final class Loop implements LaneLoop.Shell {
         flush();
     }
 
+    /** A real event loop takes no other input while it is resumed, so it would hang where time passes here. */
+    private void resume(long id) {
+        int inARow = resumptionsInARow + 1;
+        if (inARow > MAX_RESUMPTIONS_IN_A_ROW) {
+            throw new Violation("turn: " + node + " is resumed endlessly, which would block its event loop");
+        }
+        step(new ReplicationInput.Resumed(id));
+        resumptionsInARow = inARow;
+    }
+
     private void showDoubts() {
         for (LaneMachine machine : data.machines()) {
             if (!machine.clocks().isSure()) {
@@ -319,7 +331,7 @@ public final class Loop implements LaneLoop.Shell {
             case ReplicationEffect.WriteJournals write -> node.disk().notes.write(write, this::step);
             case ReplicationEffect.SyncDeferred _ -> node.disk().endDeferral();
             case ReplicationEffect.ReadNotes read -> node.disk().notes.read(read, this::step);
-            case ReplicationEffect.Resume(long id) -> node.later(50, () -> step(new ReplicationInput.Resumed(id)));
+            case ReplicationEffect.Resume(long id) -> node.later(50, () -> resume(id));
             case ReplicationEffect.RunOnWorker(long id, var task) ->
                 workers.run(task, () -> step(new ReplicationInput.Resumed(id)));
             case ReplicationEffect.Drop drop -> drop(drop);
@@ -488,6 +500,7 @@ public final class Loop implements LaneLoop.Shell {
             node.links().send(peer, frames[peer].finish(node.nowMs(), node.wallMs(), commit));
         }
         unsent.clear();
+        resumptionsInARow = 0;
         data.onFlushed();
     }
 
