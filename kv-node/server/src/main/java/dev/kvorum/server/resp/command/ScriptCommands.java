@@ -97,7 +97,8 @@ record ScriptCommands(KeyCommands keys, NodeScripts scripts, ClusterScripts clus
 
     private static void function(RespConnection connection, CurrentRing.Bucket bucket, Words words) {
         if (connection.session().isQueueing() && !bucket.oneSlot()) {
-            connection.refuse("ERR FUNCTION inside a transaction needs a bucket with oneSlot: true; send it before MULTI");
+            connection.refuse(
+                    "ERR FUNCTION inside a transaction needs a bucket with oneSlot: true; send it before MULTI");
             return;
         }
         Spec spec = Objects.requireNonNull(Specs.named("FUNCTION"));
