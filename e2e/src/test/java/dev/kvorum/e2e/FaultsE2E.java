@@ -146,6 +146,8 @@ class FaultsE2E {
                 ground.awaitAnother(SIX, node, READY_LIMIT);
             }
             calm();
+            // The rate is a share of what this machine can serve.
+            Awaitility.await().atMost(READY_LIMIT).until(() -> load.succeeded() > KEYS);
             load.endUnharmed("a zone of six nodes away for 30 s", KEYS);
         } finally {
             leaveSix();
