@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -155,13 +156,34 @@ final class JournalLog {
 
     private static void join(Journal round, Map<Key, KvObject> objects, Map<Key, List<Patch>> patches) {
         for (StoredObject stored : round.objects()) {
-            objects.put(stored.key(), stored.object());
+            KvObject former = objects.put(stored.key(), stored.object());
             patches.remove(stored.key());
+            if (former != null && endsStagedChange(stored, former)) {
+                dropOvertaken(stored.key(), former.highestHlc(), objects, patches);
+            }
         }
         for (Patch patch : round.patches()) {
             if (objects.computeIfPresent(patch.key(), (_, object) -> patch.applyTo(object)) == null) {
                 patches.computeIfAbsent(patch.key(), _ -> new ArrayList<>(1)).add(patch);
             }
         }
+    }
+
+    private static boolean endsStagedChange(StoredObject stored, KvObject former) {
+        return StagedChange.isCommit(new StoredObject(stored.key(), former)) && !StagedChange.isCommit(stored);
+    }
+
+    /**
+     * Rule 33. The objects of a staged change are in no round, so an earlier round that another slot has kept in the
+     * journal would hide them. All that preceded the commit record in its slot is published before that is deleted.
+     */
+    private static void dropOvertaken(
+            Key commit, long revision, Map<Key, KvObject> objects, Map<Key, List<Patch>> patches) {
+        Predicate<Key> isInSlot = key ->
+                key.slot() == commit.slot() && key.baseBucket() == commit.baseBucket() && !JournalRecords.isRecord(key);
+        objects.entrySet()
+                .removeIf(
+                        each -> isInSlot.test(each.getKey()) && each.getValue().highestHlc() < revision);
+        patches.forEach((key, all) -> all.removeIf(patch -> isInSlot.test(key) && patch.revision() < revision));
     }
 }
