@@ -31,14 +31,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The keys a, b and c lie in three different shards. */
 class TransactionsTest {
 
-    private static final int SHARD_OF_B = ThreeLanes.ring(ThreeLanes.LED, 1, 0)
-            .ring()
-            .shardOf(ThreeLanes.key("b").slot());
+    private static final int SHARD_OF_B = shardOf("b");
 
     private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED.with(
             new BucketTraits(false, false, BucketTraits.MAX_PIECE_BYTES, false).with(CrossSlot.ORDER_BY_CONNECTION)));
 
     private int leader;
+
+    private static int shardOf(String key) {
+        return ThreeLanes.ring(ThreeLanes.LED, 1, 0)
+                .ring()
+                .shardOf(ThreeLanes.key(key).slot());
+    }
 
     private long submit(String line) {
         return nodes.submit(2, line);
@@ -162,6 +166,28 @@ class TransactionsTest {
                 .isSubsetOf(published.stream()
                         .flatMap(write -> Orphans.linksOf(write.object()).stream())
                         .toList());
+    }
+
+    @Test
+    void anEarlierRoundThatStaysInTheJournalDoesNotHideAStagedChangeFromTheNextLeader() {
+        String besideB = IntStream.range(0, 100)
+                .mapToObj(number -> "other" + number)
+                .filter(name -> shardOf(name) == SHARD_OF_B)
+                .findFirst()
+                .orElseThrow();
+        nodes.lost = sent -> sent.isWrite() && sent.message().toString().contains("/" + besideB + ",");
+        call("SET " + besideB + " " + "x".repeat(1_000));
+        call("SET b old");
+        nodes.run(200);
+        call("MSET b new" + repeated(200, " {b}# " + "x".repeat(10_000)));
+        nodes.run(200);
+        assertThat(call("GET b")).isEqualTo("new");
+        nodes.lost = ThreeLanes.Sent::isWrite;
+        failOver();
+        String read = call("GET b");
+        nodes.lost = _ -> false;
+        assertThat(read).isEqualTo("new");
+        assertThat(call("STRLEN " + besideB)).isEqualTo("1000");
     }
 
     @Test
@@ -322,6 +348,46 @@ class TransactionsTest {
     }
 
     @Test
+    void smallValuesDoNotLetAParticipantLoadManyLargeOnesAtOnce() {
+        call("MSET" + repeated(200, " {b}small# x"));
+        IntStream.range(0, 40).forEach(key -> call("SET {b}" + key + " " + "x".repeat(600_000)));
+        nodes.run(8_000);
+        var loads = new AtomicInteger();
+        var locks = new AtomicInteger();
+        nodes.beforeLoad = loads::incrementAndGet;
+        nodes.withholds = message -> message instanceof TransactionMessage.Lock lock
+                && lock.keys().size() > 1
+                && locks.incrementAndGet() > 1;
+        long read = submit("EXISTS a" + repeated(200, " {b}small#") + repeated(40, " {b}#"));
+        nodes.run(50);
+        assertThat(loads.get()).isBetween(202, 220);
+        deliver();
+        assertThat(answer(read)).isEqualTo("240");
+    }
+
+    @Test
+    void aParticipantGivesUpItsOverdraftWhileItWaitsForALock() {
+        setLargeValuesBesideB();
+        nodes.run(8_000);
+        var memory = new OnlyOverdrafts();
+        memory.taken.addAll(List.of("any", "participant"));
+        nodes.machine(0).chargeTo(memory);
+        nodes.withholds = TransactionMessage.Lock.class::isInstance;
+        long older = submit("DEL a {b}0");
+        nodes.run(20);
+        nodes.withholds = _ -> false;
+        long younger = submit("DEL c {b}0");
+        nodes.run(20);
+        deliver();
+        nodes.run(20);
+        memory.taken.remove("participant");
+        nodes.run(50);
+        assertThat(memory.participants).isGreaterThan(1);
+        memory.taken.remove("any");
+        assertThat(List.of(older, younger)).map(this::answer).containsExactly("1", "0");
+    }
+
+    @Test
     void pagesAreReadAheadButCountOnlyUnderTheLockOfTheirKey() {
         call("HSET {b}hash" + repeated(2_000, " field# old"));
         call("RPUSH a hash");
@@ -359,6 +425,9 @@ class TransactionsTest {
     private static final class OnlyOverdrafts implements NodeMemory {
         final Set<String> taken = new HashSet<>();
 
+        /** How many participants have got their overdraft. */
+        int participants;
+
         @Override
         public boolean grow(long fromBytes, long toBytes) {
             return toBytes <= SMALL_BYTES;
@@ -376,7 +445,9 @@ class TransactionsTest {
 
         @Override
         public boolean takeParticipantOverdraft() {
-            return taken.add("participant");
+            boolean isTaken = taken.add("participant");
+            participants += isTaken ? 1 : 0;
+            return isTaken;
         }
 
         @Override

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * @param largeChanges the heap with which this node's leaders publish changes that were too large for a journal
  * @param records the large replies that this node's leaders keep in their journals, of which each replica has a copy
  * @param patchingLanes how many lanes share the memory for changed pages that are not published yet
+ * @param participantOverdraft for the participants of transactions, whose coordinator may have the other one
  */
 public record Budget(
         Allowance clients,
@@ -24,7 +25,8 @@ public record Budget(
         Allowance largeChanges,
         Allowance records,
         AtomicInteger patchingLanes,
-        Overdraft overdraft) {
+        Overdraft overdraft,
+        Overdraft participantOverdraft) {
 
     /** What an open connection of a client is charged, with the objects of Netty and Vert.x. */
     public static final int CONNECTION_BYTES = 4_096;
@@ -51,6 +53,7 @@ public record Budget(
                 new Allowance(clientBytes / 3),
                 new Allowance(clientBytes / 16),
                 new AtomicInteger(),
+                new Overdraft(),
                 new Overdraft());
     }
 

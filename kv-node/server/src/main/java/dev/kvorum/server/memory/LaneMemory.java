@@ -23,6 +23,7 @@ public final class LaneMemory implements NodeMemory {
     private final Function<Key, @Nullable KvObject> cache;
     private final ToLongFunction<NodeId> unsentBytes;
     private final AtomicLong urgency;
+    private final AtomicLong participantUrgency;
     private boolean isPatching;
 
     /** @param unsentBytes what the link to a node has not sent yet */
@@ -32,6 +33,7 @@ public final class LaneMemory implements NodeMemory {
         this.budget = budget;
         this.unsentBytes = unsentBytes;
         this.urgency = budget.overdraft().addLane();
+        this.participantUrgency = budget.participantOverdraft().addLane();
     }
 
     @Override
@@ -56,17 +58,22 @@ public final class LaneMemory implements NodeMemory {
 
     @Override
     public boolean takeParticipantOverdraft() {
-        return !budget.work().isOverdrawn() && budget.overdraft().takeForParticipant();
+        return !budget.work().isOverdrawn() && budget.participantOverdraft().take(participantUrgency.get());
     }
 
     @Override
     public void releaseParticipantOverdraft() {
-        budget.overdraft().releaseForParticipant();
+        budget.participantOverdraft().release();
     }
 
     @Override
     public void announce(long givesUpAtMs) {
         urgency.set(givesUpAtMs);
+    }
+
+    @Override
+    public void announceParticipant(long givesUpAtMs) {
+        participantUrgency.set(givesUpAtMs);
     }
 
     @Override

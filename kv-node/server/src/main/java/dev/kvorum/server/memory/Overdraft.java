@@ -7,14 +7,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The right of one request at a time to exceed {@link Budget#work}, so that even the largest request runs on the
- * smallest node. It goes to the lane whose waiting request is the most urgent. The coordinator of a
- * transaction keeps it while it waits for participants, so one of those may exceed the budget too. May be used from any
- * thread.
+ * smallest node. It goes to the lane whose waiting request is the most urgent. May be used from any thread.
  */
 public final class Overdraft {
 
     private final AtomicBoolean taken = new AtomicBoolean();
-    private final AtomicBoolean takenForParticipant = new AtomicBoolean();
     private final List<AtomicLong> deadlines = new CopyOnWriteArrayList<>();
 
     public boolean isTaken() {
@@ -36,13 +33,5 @@ public final class Overdraft {
 
     void release() {
         taken.set(false);
-    }
-
-    boolean takeForParticipant() {
-        return takenForParticipant.compareAndSet(false, true);
-    }
-
-    void releaseForParticipant() {
-        takenForParticipant.set(false);
     }
 }

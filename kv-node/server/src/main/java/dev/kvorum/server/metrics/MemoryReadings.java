@@ -2,7 +2,9 @@ package dev.kvorum.server.metrics;
 
 import dev.kvorum.server.door.Reading;
 import dev.kvorum.server.memory.Budget;
+import dev.kvorum.server.memory.Overdraft;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The metrics of the node's memory budget. May be used from any thread. */
 public final class MemoryReadings {
@@ -29,9 +31,11 @@ public final class MemoryReadings {
                 Reading.of(USED, USED_HELP, "part", "work", workBytes(budget)));
     }
 
-    /** The overdraft shows as a whole further part, because its request is not measured. */
+    /** Each overdraft shows as a whole further part, because its request is not measured. */
     private static long workBytes(Budget budget) {
-        return budget.work().usedBytes()
-                + (budget.overdraft().isTaken() ? budget.work().mostBytes() : 0);
+        long overdrafts = Stream.of(budget.overdraft(), budget.participantOverdraft())
+                .filter(Overdraft::isTaken)
+                .count();
+        return budget.work().usedBytes() + overdrafts * budget.work().mostBytes();
     }
 }

@@ -31,6 +31,15 @@ class LaneMemoryTest {
     }
 
     @Test
+    void theParticipantsOverdraftGoesToTheMostUrgentParticipantWhateverElseWaits() {
+        one.announce(500);
+        one.announceParticipant(2_000);
+        other.announceParticipant(1_000);
+        assertThat(one.takeParticipantOverdraft()).isFalse();
+        assertThat(other.takeParticipantOverdraft()).isTrue();
+    }
+
+    @Test
     void theOverdraftGoesToTheMostUrgentLaneAndNotToTheOneThatHadIt() {
         assertThat(one.takeOverdraft()).isTrue();
         one.announce(2_000);

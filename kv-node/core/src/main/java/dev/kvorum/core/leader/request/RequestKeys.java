@@ -15,6 +15,8 @@ public final class RequestKeys {
     /** About the heap for the bookkeeping of one key. */
     private static final int KEY_BYTES = 256;
 
+    static final int FIRST_LOADS = 16;
+
     /** What a run takes from the object cache is charged only afterwards. */
     private static final int MAX_CACHED_BYTES = 1 << 20;
 
@@ -90,8 +92,8 @@ public final class RequestKeys {
      * It loads a few keys at first, and twice as many with each round. So little is loaded in vain if the values prove
      * too large for the memory that is free.
      */
-    boolean mayLoadMore(int firstLoads) {
-        return asked < lacking.size() && 2 * missing < firstLoads + pinned.size();
+    boolean mayLoadMore(int maxLoads) {
+        return asked < lacking.size() && missing < maxLoads && 2 * missing < FIRST_LOADS + pinned.size();
     }
 
     Key nextToLoad() {

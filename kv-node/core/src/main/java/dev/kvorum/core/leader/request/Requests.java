@@ -39,8 +39,6 @@ public final class Requests {
     /** A request that has loaded more keeps its further objects in their compact form. */
     private static final int COMPACT_FROM_BYTES = 2 << 20;
 
-    private static final int FIRST_LOADS = 16;
-
     public final ShardJournal journal;
 
     private final LaneState here;
@@ -187,11 +185,21 @@ public final class Requests {
         }
 
         void pinMore() {
-            // A participant that has waited for much memory may have an overdraft, and needs few of its values.
-            int firstLoads = job.isFromLeader() && job.wantedBytes() > MAX_SHOWN_BYTES ? 1 : FIRST_LOADS;
-            while (!job.isAnswered() && !hasLoadedEnough(job) && job.keys.mayLoadMore(firstLoads)) {
+            int maxLoads = maxLoads();
+            while (!job.isAnswered() && !hasLoadedEnough(job) && job.keys.mayLoadMore(maxLoads)) {
                 pin(job.keys.nextToLoad());
             }
+        }
+
+        /**
+         * No size ends a participant's request, so with an overdraft it keeps every value whose load has begun. One
+         * that has waited for much memory needs only few of its values for an answer.
+         */
+        private int maxLoads() {
+            if (!job.isFromLeader()) {
+                return Integer.MAX_VALUE;
+            }
+            return job.wantedBytes() > MAX_SHOWN_BYTES ? 2 : RequestKeys.FIRST_LOADS;
         }
 
         /** An explanation shows the look-up of a request's first key. */

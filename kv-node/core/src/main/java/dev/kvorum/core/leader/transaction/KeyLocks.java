@@ -205,6 +205,8 @@ public final class KeyLocks {
         if (isBehind || !isFree(key, branch)) {
             wound(holdersOf(key), branch.ageMs, branch.attempt.number());
             if (isBehind || !isFree(key, branch)) {
+                // The key's holder may be waiting for this request's overdraft.
+                job.releaseMemory();
                 job.become(RequestState.KEY_LOCK);
                 enqueue(key, new Waiter(job, branch));
                 return false;

@@ -59,7 +59,7 @@ final class RangeReads {
                         ErrorCode.OVERLOADED,
                         "the leader of shard " + leadership.shard + " must catch up before it can list keys"));
             }
-        } else if (locks.acquire(branch, filter) && !longRuns.mayChange(filter) && lane.mayScan(leadership)) {
+        } else if (lockOrRelease(job, branch, filter) && !longRuns.mayChange(filter) && lane.mayScan(leadership)) {
             scan(job, branch, list);
         } else if (waitedMs >= KeyLocks.PENDING_AFTER_MS) {
             List<Branch> writers = locks.writersIn(filter, branch).toList();
@@ -70,6 +70,15 @@ final class RangeReads {
                 job.answerAtOnce(isLong ? Status.PENDING_LONG : Status.PENDING);
             }
         }
+    }
+
+    /** The writers for which the request waits may need its overdraft. */
+    private boolean lockOrRelease(LeaderRequest job, Branch branch, KeyFilter filter) {
+        boolean isLocked = locks.acquire(branch, filter);
+        if (!isLocked) {
+            job.releaseMemory();
+        }
+        return isLocked;
     }
 
     private SlotRange slotsOf(KeyFilter filter) {

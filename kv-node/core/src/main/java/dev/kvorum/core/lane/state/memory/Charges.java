@@ -222,11 +222,18 @@ public final class Charges {
             while (!queue.isEmpty() && queue.element().givesUpAtMs <= nowMs) {
                 due.add(queue.remove().giveUp);
             }
-            while (mayStart(queue) && reserve(queue.element().charge)) {
+            while (mayStart(queue) && grow(queue.element().charge, queue.element().charge.wantedBytes)) {
                 due.add(queue.remove().start);
             }
         });
-        PriorityQueue<Waiter> urgent = announceUrgent();
+        announceUrgent();
+        PriorityQueue<Waiter> participants = mostUrgent(true);
+        if (participants != null && memory.takeParticipantOverdraft()) {
+            participants.element().charge.hasParticipantOverdraft = true;
+            due.add(participants.remove().start);
+            announceUrgent();
+        }
+        PriorityQueue<Waiter> urgent = mostUrgent(false);
         if (urgent != null && overdraw(urgent.element().charge)) {
             due.add(urgent.remove().start);
             announceUrgent();
@@ -241,15 +248,25 @@ public final class Charges {
         return !queue.isEmpty() && !isBackedUp(queue.element().charge, queue.element().charge.wantedBytes);
     }
 
-    /** Returns the queue whose first request is next in line for the overdraft. */
-    private @Nullable PriorityQueue<Waiter> announceUrgent() {
+    private void announceUrgent() {
+        memory.announce(firstGivesUpAtMs(mostUrgent(false)));
+        memory.announceParticipant(firstGivesUpAtMs(mostUrgent(true)));
+    }
+
+    private static long firstGivesUpAtMs(@Nullable PriorityQueue<Waiter> queue) {
+        return queue == null ? Long.MAX_VALUE : queue.element().givesUpAtMs;
+    }
+
+    /** Returns the queue whose first request is next in line for an overdraft. */
+    private @Nullable PriorityQueue<Waiter> mostUrgent(boolean onlyParticipants) {
         PriorityQueue<Waiter> urgent = null;
         for (PriorityQueue<Waiter> queue : queues.values()) {
-            if (mayStart(queue) && (urgent == null || BY_URGENCY.compare(queue.element(), urgent.element()) < 0)) {
+            if (mayStart(queue)
+                    && (!onlyParticipants || queue.element().charge.isOfParticipant)
+                    && (urgent == null || BY_URGENCY.compare(queue.element(), urgent.element()) < 0)) {
                 urgent = queue;
             }
         }
-        memory.announce(urgent == null ? Long.MAX_VALUE : urgent.element().givesUpAtMs);
         return urgent;
     }
 
@@ -265,14 +282,6 @@ public final class Charges {
 
     private Charge chargeOf(Payer payer) {
         return charges.computeIfAbsent(payer, _ -> new Charge());
-    }
-
-    private boolean reserve(Charge waiter) {
-        if (grow(waiter, waiter.wantedBytes)) {
-            return true;
-        }
-        waiter.hasParticipantOverdraft = waiter.isOfParticipant && memory.takeParticipantOverdraft();
-        return waiter.hasParticipantOverdraft;
     }
 
     private boolean grow(Charge charge, long bytes) {

@@ -40,6 +40,9 @@ public interface NodeMemory {
     /** Says when this lane's most urgent waiting request gives up; {@link Long#MAX_VALUE} if none waits. */
     default void announce(long givesUpAtMs) {}
 
+    /** The same among participants, for their overdraft. */
+    default void announceParticipant(long givesUpAtMs) {}
+
     /** Whether a request of this size must wait for earlier answers to leave: to a node, or if null to clients. */
     default boolean isBackedUp(@Nullable NodeId receiver, long bytes) {
         return false;
