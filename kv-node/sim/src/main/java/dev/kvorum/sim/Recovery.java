@@ -7,6 +7,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.ShardEntry;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Loss;
+import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.DotChecker;
 import dev.kvorum.sim.course.Patience;
@@ -60,7 +61,7 @@ final class Recovery {
         chaos.stop();
         clocks.end();
         whileAllRun.run();
-        patience = new Patience(world.schedule(), LIMIT_US, world::describe);
+        patience = new Patience(world.schedule(), LIMIT_US + rateLimitedUs(), world::describe);
         clients.forgive();
         killSome();
         world.schedule().runUntil(world.schedule().nowUs() + dice.between(0L, 1_000_000L));
@@ -145,6 +146,22 @@ final class Recovery {
                 converge(i);
             }
         }
+    }
+
+    /** What the slowest move's rate limit allows for the fullest disk. A node's lanes share the rate. */
+    private long rateLimitedUs() {
+        long bytes = world.nodes().stream()
+                .mapToLong(node -> node.disk().contents().values().stream()
+                        .mapToLong(value -> value.length)
+                        .sum())
+                .max()
+                .orElse(0);
+        return chaos.newest().rows().stream()
+                .map(Row::move)
+                .filter(Objects::nonNull)
+                .mapToLong(move -> world.settings().lanes() * bytes * 1_000_000 / move.bytesPerSecond())
+                .max()
+                .orElse(0);
     }
 
     private boolean areComplete() {

@@ -55,6 +55,8 @@ class SeedsSimTest {
             POINTS, 3004, the wait for a removal had no time for the sweeps themselves
             POINTS, 3815, the first point was awaited while the person cancelled each base
             POINTS, 4616, the checker took a later renewal in the same round for the result of a commit
+            POINTS, 770193, a new leader adopted an older object of a key that a staged change had replaced
+            POINTS, 771759, the recovery had no time for a move at 64 KiB a second
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired
             SWARM, 5276, the same for the first manifests on that base
             SWARM, 8944, the log went on without a base, which had expired beside the manifest of a failed backup

@@ -15,6 +15,7 @@ import dev.kvorum.core.lane.ReplicationMessage.WriteReplica;
 import dev.kvorum.core.lane.Term;
 import dev.kvorum.core.leader.journal.JournalRecords;
 import dev.kvorum.core.leader.journal.KeptJournal;
+import dev.kvorum.core.leader.journal.StagedChange;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -78,6 +79,7 @@ final class JournalChecker {
 
     private final Map<Place, Long> confirmedUs = new HashMap<>();
     private final Set<StoredObject> decided = new HashSet<>();
+    private final Map<Key, Long> storedRevisions = new HashMap<>();
 
     @Nullable
     BiConsumer<SlotRange, Journal> reader;
@@ -142,11 +144,28 @@ final class JournalChecker {
                         || world.isCrossSlot()
                 ? withoutRecords(whole)
                 : whole;
+        if (journal.round() == 1 && majority > 1) {
+            requireNewest(journal);
+        }
         reign.decided = journal.round();
         proposals.allOf(journal).forEach(decided::add);
         journal.objects().forEach(stored -> histories.onDecided(stored.key(), stored.object(), reign.decidedTime));
         reign.decidedTime = journal.time();
         tell(group.slots(), slot -> slot.onDecided(journal, world.schedule().nowUs()));
+    }
+
+    /** A new leader serves the objects that it adopts, unless a commit record in their slot replaces them. */
+    private void requireNewest(Journal adopted) {
+        for (StoredObject stored : adopted.objects()) {
+            Key key = stored.key();
+            Violation.unless(
+                    stored.object().highestHlc() >= storedRevisions.getOrDefault(key, 0L)
+                            || ledgers.isExcused(key)
+                            || adopted.objects().stream()
+                                    .anyMatch(any -> any.key().slot() == key.slot() && StagedChange.isCommit(any)),
+                    "rule 33: a new leader adopts %s, although a store has a later object",
+                    stored);
+        }
     }
 
     /** Records leave the journal unpublished. One that reached a store would count as undecided. */
@@ -316,6 +335,7 @@ final class JournalChecker {
     void onStore(Node node, Key key, KvObject object) {
         Violation.unless(object.siblingCount() == 1, "L2: %s stores %s with siblings: %s", node, key, object);
         proposals.remember(key, object);
+        storedRevisions.merge(key, object.highestHlc(), Math::max);
         requireDecided(key, object);
         histories.onDecided(key, object, Long.MAX_VALUE);
         tell(

@@ -51,6 +51,11 @@ final class Ledgers {
         return open();
     }
 
+    /** Whether the key's shard has ever had an accepted loss. */
+    boolean isExcused(Key key) {
+        return excusedUntilUs.applyAsLong(key) > 0;
+    }
+
     private long excusedUntilUs(List<Key> keys) {
         return Math.max(excusedUntilUs.applyAsLong(keys.get(0)), excusedUntilUs.applyAsLong(keys.get(1)));
     }
