@@ -39,6 +39,8 @@ record ClassArchive(Loader loader, Path runtime, Path work) {
         command.addAll(NodeJvm.SHAPE);
         // Otherwise the archive would depend on the size of the build machine. G1 can read it too.
         command.add("-XX:+UseSerialGC");
+        // The archive records the heap's size, and its content follows the collections, so both must be fixed.
+        command.addAll(List.of("-Xms1g", "-Xmx1g", "-Xmn768m"));
         // Soft references expire by the clock, so a slow run, as under emulation, would write another archive.
         command.add("-XX:SoftRefLRUPolicyMSPerMB=1000000000");
         command.addAll(List.of("-Xlog:disable", "-Xlog:all=error:stderr"));
