@@ -34,7 +34,7 @@ class MachinesE2E {
     @Needs({Ability.ZONE_AWAY, Ability.CONTAINERS})
     void aMachineWithoutPowerForHalfAMinuteCostsNothing() throws Exception {
         Node there = inZone();
-        underLoad("power", 11, () -> {
+        underLoad("power", 11, _ -> {
             ground.takeAwayFor(ZONE, Duration.ofSeconds(30));
             ground.awaitAnother("demo", there, READY_LIMIT);
         });
@@ -43,7 +43,7 @@ class MachinesE2E {
     @Test
     @Needs(Ability.PARTITION)
     void aZoneCutOffForHalfAMinuteCostsNothing() throws Exception {
-        underLoad("cut", 12, () -> {
+        underLoad("cut", 12, _ -> {
             ground.cutOff(ZONE);
             try {
                 Pause.of(Duration.ofSeconds(30));
@@ -58,7 +58,7 @@ class MachinesE2E {
     @Needs(Ability.RESTART_KUBELET)
     void restartedKubeletsRestartNothing() throws Exception {
         List<Node> before = ground.nodes("demo");
-        underLoad("kubelet", 13, () -> {
+        underLoad("kubelet", 13, _ -> {
             for (Node node : before) {
                 ground.restartKubelet(node.zone());
                 Pause.of(Duration.ofSeconds(5));
@@ -72,10 +72,12 @@ class MachinesE2E {
     void whatAPersonDeletesCostsNothing() throws Exception {
         Node first = ground.nodes("demo").getFirst();
         Node second = inZone();
-        underLoad("deleted", 14, () -> {
+        underLoad("deleted", 14, client -> {
             ground.run("delete", "service", "demo-kv");
             ground.run("delete", "pod", first.name(), "--wait=false");
             ground.awaitAnother("demo", first, READY_LIMIT);
+            // The new pod has another address. Without it, the client would lose two nodes of three.
+            client.follow(ground.addresses("demo"));
             Pause.of(Duration.ofSeconds(5));
             ground.run("delete", "statefulset", "demo-" + ZONE);
             ground.awaitAnother("demo", second, READY_LIMIT);
@@ -84,13 +86,17 @@ class MachinesE2E {
         });
     }
 
-    private void underLoad(String name, long seed, UnderLoad.Change fault) throws Exception {
+    private interface Fault {
+        void happen(RetryingClient client) throws Exception;
+    }
+
+    private void underLoad(String name, long seed, Fault fault) throws Exception {
         Awaitility.await().atMost(READY_LIMIT).until(() -> ground.nodes("demo").size() == 3);
         ground.awaitReady("demo", READY_LIMIT);
         try (RetryingClient client = new RetryingClient(() -> ground.addresses("demo"));
                 OpenLoad load = new OpenLoad(client, name + "-", KEYS, PER_SECOND, seed)) {
             Pause.of(Duration.ofSeconds(5));
-            fault.happen();
+            fault.happen(client);
             client.reconnect();
             Pause.of(Duration.ofSeconds(5));
             load.endUnharmed(name, FEWEST);

@@ -81,8 +81,9 @@ final class S3Server implements AutoCloseable {
     }
 
     private Process start() throws IOException {
-        Process started = Shell.of(
-                        "rclone", "serve", "s3", ".", "--addr=" + endpoint(), "--auth-key=made-up,made-up-too")
+        // With ETags, rclone would hash every listed file, which takes CPU time from the clients of a soak.
+        String key = "--auth-key=made-up,made-up-too";
+        Process started = Shell.of("rclone", "serve", "s3", ".", "--etag-hash=", "--addr=" + endpoint(), key)
                 .in(directory)
                 .start(Shell.NOWHERE);
         Awaitility.await("rclone listens")
