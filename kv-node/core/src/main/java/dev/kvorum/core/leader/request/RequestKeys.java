@@ -83,6 +83,11 @@ public final class RequestKeys {
         return object;
     }
 
+    /** How many keys the last run has lacked. */
+    int lacking() {
+        return lacking.size();
+    }
+
     void onLacking(List<Key> keys) {
         lacking = keys;
         asked = 0;

@@ -192,14 +192,15 @@ public final class Requests {
         }
 
         /**
-         * No size ends a participant's request, so with an overdraft it keeps every value whose load has begun. One
-         * that has waited for much memory needs only few of its values for an answer.
+         * No size ends a participant's request, so with an overdraft it keeps every value whose load has begun. If
+         * the values are known to be large, an answer takes only few of them.
          */
         private int maxLoads() {
             if (!job.isFromLeader()) {
                 return Integer.MAX_VALUE;
             }
-            return job.wantedBytes() > MAX_SHOWN_BYTES ? 2 : RequestKeys.FIRST_LOADS;
+            long meanBytes = job.wantedBytes() / Math.max(1, job.keys.lacking());
+            return meanBytes > MAX_SHOWN_BYTES / RequestKeys.FIRST_LOADS ? 2 : RequestKeys.FIRST_LOADS;
         }
 
         /** An explanation shows the look-up of a request's first key. */
