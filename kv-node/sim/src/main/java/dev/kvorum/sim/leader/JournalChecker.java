@@ -161,11 +161,22 @@ final class JournalChecker {
             Violation.unless(
                     stored.object().highestHlc() >= storedRevisions.getOrDefault(key, 0L)
                             || ledgers.isExcused(key)
+                            || isSuperseded(adopted.term(), key)
                             || adopted.objects().stream()
                                     .anyMatch(any -> any.key().slot() == key.slot() && StagedChange.isCommit(any)),
                     "rule 33: a new leader adopts %s, although a store has a later object",
                     stored);
         }
+    }
+
+    /** A first round can reach its majority on the disks long after a later term has begun. */
+    private boolean isSuperseded(Term term, Key key) {
+        return reigns.entrySet().stream()
+                .filter(reign ->
+                        reign.getValue().decided > 0 && reign.getKey().term().isAfter(term))
+                .map(reign -> groups.get(
+                        new Epoch(reign.getKey().shard(), reign.getKey().term().epoch())))
+                .anyMatch(group -> group != null && group.slots().contains(key.slot()));
     }
 
     /** Records leave the journal unpublished. One that reached a store would count as undecided. */
