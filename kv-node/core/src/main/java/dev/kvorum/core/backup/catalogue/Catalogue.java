@@ -35,6 +35,8 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
         backups = backups.stream()
                 .sorted(Comparator.comparing((Summary each) -> each.ref().clusterId())
                         .thenComparingLong(each -> each.heading().sequence())
+                        // The late manifest of a failed backup has the sequence of the next one.
+                        .thenComparingLong(each -> each.heading().beganMs())
                         .thenComparing(each -> each.ref().id()))
                 .toList();
         unreadable = List.copyOf(unreadable);

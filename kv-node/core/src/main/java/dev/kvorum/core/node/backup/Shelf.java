@@ -71,7 +71,9 @@ public final class Shelf {
                 .noneMatch(each -> each.ref().equals(backup.subject().ref()))) {
             return List.of();
         }
-        Set<BackupRef> awaited = awaitedChains();
+        // Under a wrong clock, the late manifest of a failed backup can pass for the newest.
+        Set<BackupRef> awaited = withAncestors(Stream.concat(
+                awaitedChains().stream(), Stream.of(backup.subject().ref())));
         return usable.expired(clusterId, seen.clusterMs(), seen.policy().keepMs()).stream()
                 .filter(ref -> !awaited.contains(ref))
                 .map(BackupRef::id)
@@ -88,12 +90,17 @@ public final class Shelf {
                 job.subject().parentRef().ifPresent(awaited::add);
             }
         }
+        return withAncestors(awaited.stream());
+    }
+
+    private Set<BackupRef> withAncestors(Stream<BackupRef> backups) {
+        Set<BackupRef> all = new HashSet<>(backups.toList());
         for (Summary each : usable.backups().reversed()) {
-            if (awaited.contains(each.ref())) {
-                each.heading().parentRef().ifPresent(awaited::add);
+            if (all.contains(each.ref())) {
+                each.heading().parentRef().ifPresent(all::add);
             }
         }
-        return awaited;
+        return all;
     }
 
     /** Why a person may not delete this backup; {@link Setback#NONE} if they may. */

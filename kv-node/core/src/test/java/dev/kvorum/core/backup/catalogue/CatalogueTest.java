@@ -39,6 +39,15 @@ class CatalogueTest {
     }
 
     @Test
+    void theLateManifestOfACancelledBackupDoesNotPassForTheNewest() {
+        Summary completed = add(new Heading(ref("a", 1), "", 1, 2_900, null, List.of(), 11, false));
+        Summary cancelled = add(new Heading(ref("a", 2), "", 1, 2_000, null, List.of(), 11, false));
+
+        assertThat(latestFor("")).isEqualTo(completed);
+        assertThat(catalogue().expired("a", 99_000, 1)).containsExactly(cancelled.ref());
+    }
+
+    @Test
     void latestFollowsDescentAndRefusesStrangers() {
         Summary first = add("a", 1, 0);
         assertThat(add("b", 2, 0, "a")).isEqualTo(latestFor(""));
