@@ -71,6 +71,9 @@ public final class CommitChecker {
         long runTime;
         boolean isCommitted;
         boolean isAborted;
+
+        /** A participant may then have learnt of an abort, by an answer that has not left its node. */
+        boolean wasAskedAbout;
     }
 
     private final World world;
@@ -104,7 +107,7 @@ public final class CommitChecker {
             case TransactionMessage.Prepare prepare -> onPrepare(attempt, prepare);
             case TransactionMessage.Commit _ -> require(attempt.isCommitted, id, "T6: %s commits before its decision");
             case TransactionMessage.Abort _ -> attempt.isAborted = true;
-            case TransactionMessage.Ask _ -> {}
+            case TransactionMessage.Ask _ -> attempt.wasAskedAbout = true;
         }
     }
 
@@ -162,7 +165,8 @@ public final class CommitChecker {
             when answer instanceof TransactionAnswer.Done -> {
                 require(
                         prepare.keys().stream().allMatch(key -> attempt.prepared.contains(key.slot()))
-                                || attempt.isAborted,
+                                || attempt.isAborted
+                                || attempt.wasAskedAbout,
                         id,
                         "T1: %s gets a vote before its intents are decided");
                 require(isConfirmed, id, "T1: %s gets a vote that no majority has confirmed");

@@ -152,6 +152,7 @@ final class ListClients {
     void finish(Patience patience) {
         patience.until("all replicas know of the accepted losses", STEP_US, () -> history() != null);
         patience.until("the delayed frames have arrived", STEP_US, () -> !world.hasLateFrame());
+        patience.until("the links that the faults have broken are closed", STEP_US, () -> !world.hasHalfOpenLink());
         ListHistory lists = Objects.requireNonNull(history);
         readAll(lists, patience);
         int terms = world.count(ReplicationEffect.Event.TERM_STARTED);

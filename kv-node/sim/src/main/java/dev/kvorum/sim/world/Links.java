@@ -245,6 +245,14 @@ final class Links {
                                         > world.schedule().nowUs() + LATE_US);
     }
 
+    /** Whether a running node has closed a link, and the news was lost. TCP would soon reset it; this network waits. */
+    boolean hasHalfOpenLink() {
+        return Arrays.stream(current)
+                .filter(Objects::nonNull)
+                .map(connection -> connection.other(connection.end(node)))
+                .anyMatch(other -> !other.open && other.node.isServing());
+    }
+
     /** The texts of a loop on an open link. Where costs are not counted, it has little room, and often forgets one. */
     SentTexts texts(int peer, int loop) {
         SentTexts texts = Objects.requireNonNull(current[peer]).end(node).sent.computeIfAbsent(loop, SentTexts::new);

@@ -233,6 +233,11 @@ public final class World extends SimulatedWorld {
                 .anyMatch(node -> node.isServing() && node.links().hasLateFrame());
     }
 
+    public boolean hasHalfOpenLink() {
+        return nodes().stream()
+                .anyMatch(node -> node.isServing() && node.links().hasHalfOpenLink());
+    }
+
     /** Whether transactions may span the slots of the leader bucket. */
     public boolean isCrossSlot() {
         return healing.leaderBucket() == Healing.LeaderBucket.CROSS_SLOT || hasDatabases();
