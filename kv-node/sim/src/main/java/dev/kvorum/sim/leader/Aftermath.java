@@ -32,7 +32,7 @@ final class Aftermath {
     private final Ledgers ledgers;
     private final LeaderClients clients;
     private final Dice dice;
-    private final Patience patience;
+    private Patience patience;
 
     Aftermath(World world, Decided newest, Ledgers ledgers, LeaderClients clients, Dice dice) {
         this.world = world;
@@ -71,7 +71,10 @@ final class Aftermath {
     /** Comes before the last reads, which would delete expired values for the watchers and the subscriber. */
     private void finish(List<Watcher> watchers, List<CachingClients> caches, ExpirySubscriber subscriber) {
         if (newest.rows().stream().allMatch(row -> spare(row) >= 0)) {
-            watchers.forEach(watcher -> watcher.awaitLastStates(patience));
+            // A feed may have room for a single expiry here, and rests for ten seconds before it looks for the next.
+            long begunUs = world.schedule().nowUs();
+            watchers.forEach(watcher -> watcher.awaitLastStates(patience.plus(LIMIT_US)));
+            patience = patience.plus(world.schedule().nowUs() - begunUs);
             subscriber.awaitDeletions(patience);
             caches.forEach(each -> each.finish(patience));
         }
