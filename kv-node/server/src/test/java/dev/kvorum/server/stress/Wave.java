@@ -59,8 +59,10 @@ final class Wave {
         try {
             boolean hasListeners = random.nextInt(4) == 0
                     || cases.stream().anyMatch(each -> each.template().name().equals("PUBLISH"));
+            // A flush notifies of each key that the earlier waves have left, and each pattern reads each notification.
+            int patterns = cases.stream().anyMatch(each -> each.template().clears()) ? 10 : 1_000;
             for (Bucket bucket : Bucket.values()) {
-                listen(bucket, hasListeners ? 1_000 : 0);
+                listen(bucket, hasListeners ? patterns : 0);
             }
             for (int number = 0; number < CONNECTIONS; number++) {
                 callers.add(new Caller(anyHost(), cases.get(number % cases.size()), random.split()));
