@@ -32,12 +32,19 @@ import org.jspecify.annotations.Nullable;
 public final class Removal {
     private static final int LOOK_EVERY_MS = 250;
 
+    /** A stand-in must read the whole shard, which is not worth it for a first replica that is only warming up. */
+    private static final int STAND_IN_AFTER_MS = 30_000;
+
     public final Steps steps;
     private final LaneState here;
     private final Leading leading;
     private final Settling settling;
     private final PageDeletion pages;
     private final TreeMap<Integer, SweepPlan> plans = new TreeMap<>();
+
+    /** For each shard that this node leads although all replicas are there and it is not the first: since when. */
+    private final TreeMap<Integer, Long> ledSinceMs = new TreeMap<>();
+
     private @Nullable Sweep sweep;
     private long nextLookMs = Long.MIN_VALUE;
     private volatile List<Obstacle> obstacles = List.of();
@@ -112,6 +119,7 @@ public final class Removal {
         List<Obstacle> found = new ArrayList<>();
         long oldestMs = here.wallMs();
         int next = -1;
+        noteLedShards();
         List.copyOf(plans.keySet()).stream().filter(shard -> !leads(shard)).forEach(this::giveUp);
         for (int shard : here.table().held()) {
             if (leads(shard)) {
@@ -147,10 +155,35 @@ public final class Removal {
         return obstacle == null && canFlush && (isUrgent || plan.hasRested(here.nowMs(), horizonMs));
     }
 
-    /** Only the leader can flush. So it stands in for a first replica that has given up its homes as full. */
+    /**
+     * Only the leader can flush. So it stands in for a first replica that has given up its homes: at once if that one
+     * is full, and after a while if it is slow, or was full a moment ago.
+     */
     private boolean leads(int shard) {
-        NodeId first = here.entry(shard).replicas().getFirst();
-        return first.equals(here.self) || (here.isDiskFull(first) && leading.leads(shard));
+        NodeId first = first(shard);
+        if (first.equals(here.self)) {
+            return true;
+        }
+        return leading.leads(shard)
+                && (here.isDiskFull(first)
+                        || here.nowMs() - ledSinceMs.getOrDefault(shard, here.nowMs()) >= STAND_IN_AFTER_MS);
+    }
+
+    private NodeId first(int shard) {
+        return here.entry(shard).replicas().getFirst();
+    }
+
+    private void noteLedShards() {
+        ledSinceMs.keySet().removeIf(shard -> !leadsInPlaceOfFirst(shard));
+        for (int shard : here.table().held()) {
+            if (leadsInPlaceOfFirst(shard)) {
+                ledSinceMs.putIfAbsent(shard, here.nowMs());
+            }
+        }
+    }
+
+    private boolean leadsInPlaceOfFirst(int shard) {
+        return leading.leads(shard) && !first(shard).equals(here.self) && obstacle(shard) == null;
     }
 
     private @Nullable Obstacle obstacle(int shard) {
