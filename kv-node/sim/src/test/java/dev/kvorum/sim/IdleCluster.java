@@ -87,7 +87,7 @@ final class IdleCluster {
         return world.schedule().nowMs() - startMs;
     }
 
-    private void pass(int ms) {
+    void pass(int ms) {
         world.schedule().runUntil(world.schedule().nowUs() + ms * 1_000L);
     }
 }
