@@ -304,9 +304,7 @@ final class Links {
         Node from = connection.other(receiver).node;
         World world = receiver.node.world();
         if (!receiver.isOfThisLife() || !receiver.open) {
-            if (receiver.isOfThisLife()) {
-                receiver.held.forEach(frame -> lose(receiver, frame));
-            }
+            receiver.held.forEach(frame -> receiver.node.run(receiver.life, () -> lose(receiver, frame)));
             receiver.held.clear();
         } else if (!world.network().isOpen(from.index(), receiver.node.index())) {
             world.schedule().after(world.network().delayUs() + 200_000, () -> release(connection, receiver));
