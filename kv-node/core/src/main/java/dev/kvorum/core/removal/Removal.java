@@ -42,7 +42,7 @@ public final class Removal {
     private final PageDeletion pages;
     private final TreeMap<Integer, SweepPlan> plans = new TreeMap<>();
 
-    /** For each shard that this node leads although all replicas are there and it is not the first: since when. */
+    /** For each shard that this node leads in place of the first replica: when it first did so with all of them up. */
     private final TreeMap<Integer, Long> ledSinceMs = new TreeMap<>();
 
     private @Nullable Sweep sweep;
@@ -75,7 +75,8 @@ public final class Removal {
         long fieldsMs = Sweep.fieldsDueMs(here, key, object);
         if (Math.min(fieldsMs, object.deadSinceMs()) != Long.MAX_VALUE) {
             int shard = here.shardOf(key);
-            if (leads(shard)) {
+            // A stand-in's plan outlives a short gap between two of its terms.
+            if (plans.containsKey(shard) || leads(shard)) {
                 long deathMs = Math.min(fieldsMs, Sweep.deathMs(object, here.wallMs(), leadMs(shard)));
                 plan(shard).onWritten(deathMs, key.bytes().length + object.sizeBytes(), horizonMs());
             }
@@ -147,9 +148,10 @@ public final class Removal {
             return false;
         }
         Obstacle obstacle = obstacle(shard);
-        Optional.ofNullable(obstacle == null ? plan.lastFailure : obstacle).ifPresent(found::add);
         // The first replica becomes the leader as soon as it is steady.
         boolean canFlush = !here.table().hasLeaderBucket() || leading.leads(shard);
+        Optional.ofNullable(obstacle == null && canFlush ? plan.lastFailure : obstacle)
+                .ifPresent(found::add);
         boolean isUrgent =
                 here.entry(shard).replicas().stream().anyMatch(here::isDiskFull) && plan.mayHurry(here.nowMs());
         return obstacle == null && canFlush && (isUrgent || plan.hasRested(here.nowMs(), horizonMs));
@@ -176,14 +178,14 @@ public final class Removal {
     private void noteLedShards() {
         ledSinceMs.keySet().removeIf(shard -> !leadsInPlaceOfFirst(shard));
         for (int shard : here.table().held()) {
-            if (leadsInPlaceOfFirst(shard)) {
+            if (leadsInPlaceOfFirst(shard) && obstacle(shard) == null) {
                 ledSinceMs.putIfAbsent(shard, here.nowMs());
             }
         }
     }
 
     private boolean leadsInPlaceOfFirst(int shard) {
-        return leading.leads(shard) && !first(shard).equals(here.self) && obstacle(shard) == null;
+        return leading.leads(shard) && !first(shard).equals(here.self);
     }
 
     private @Nullable Obstacle obstacle(int shard) {
