@@ -63,6 +63,7 @@ class SeedsSimTest {
             SWARM, 7712891, a watcher whose feed had room for one expiry used up the time of the later checks
             SWARM, 7800818, nobody swept a shard whose first replica waited after a full disk
             SWARM, 7900953, the simulated network let a node without power read a frame
+            SWARM, 7927076, a fault that shortens a cut also made a base forget its dead keys
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired
             SWARM, 5276, the same for the first manifests on that base
             SWARM, 8944, the log went on without a base, which had expired beside the manifest of a failed backup

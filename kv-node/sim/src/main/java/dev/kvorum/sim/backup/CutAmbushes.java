@@ -27,7 +27,14 @@ final class CutAmbushes {
     /** In every third backup the shards reopen early, as under clocks that run fast. */
     CutOrder hurried(CutOrder cut) {
         return mayStrike() && world.authority().latest().jobs().ended() % 3 == 1
-                ? new CutOrder(cut.shard(), cut.slots(), cut.epoch(), cut.weakestWrite(), cut.least(), dice.of(5, 40))
+                ? new CutOrder(
+                        cut.shard(),
+                        cut.slots(),
+                        cut.epoch(),
+                        cut.weakestWrite(),
+                        cut.least(),
+                        dice.of(5, 40),
+                        cut.isBase())
                 : cut;
     }
 
