@@ -4,7 +4,7 @@ kind: KVCluster
 metadata: {name: $NAME}
 spec:
   replicas: 3
-  shards: 64
+  shards: 32
   zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
   security: {tls: Required, anonymous: false}
   storage: {size: 2Gi, whenDeleted: Delete, whenScaled: Delete}

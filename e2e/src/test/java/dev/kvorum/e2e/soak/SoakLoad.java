@@ -33,13 +33,16 @@ public final class SoakLoad implements AutoCloseable {
     static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration AFTER_FAILURE = Duration.ofMillis(400);
 
     /** Six nodes and the clients share two cores, of which enough must stay free to judge availability. */
-    private static final int PAUSE_MS = 400;
+    private static final int PAUSE_MS = 1_000;
 
-    private static final int RUSH_CLIENTS = 4;
-    private static final int RUSH_KEYS = 16;
-    private static final int RUSH_PAUSE_MS = 150;
+    /** With long pauses, a fault's latency hardly lowers the rate, which would make the cluster shrink too early. */
+    private static final int RUSH_PAUSE_MS = 1_200;
+
+    private static final int RUSH_CLIENTS = 14;
+    private static final int RUSH_KEYS = 32;
 
     /** Clients move on now and then, or the nodes that have just started would have none. */
     private static final int STEPS_PER_CONNECTION = 200;
@@ -95,7 +98,7 @@ public final class SoakLoad implements AutoCloseable {
         startQueue("list jobs", "single", JobQueue.inAList());
         startQueue("pipelined jobs", "redis:3", JobQueue.inHashesAndAList());
         startQueue("stream jobs", "single", prepare("single", JobQueue::inAStream));
-        start("histories", "single", 4 * PAUSE_MS, new Histories());
+        start("histories", "single", 3 * PAUSE_MS, new Histories());
         startTransfers();
         start("ledger entries", "redis", PAUSE_MS, ledger);
         startCaches("redis", caching, Heartbeat.PING, Heartbeat.ECHO);
@@ -202,7 +205,7 @@ public final class SoakLoad implements AutoCloseable {
             var reader = new CachingReader(counters, heartbeat, cache -> caching.apply(bucket, cache));
             cachingReaders.add(reader);
             // Each PING makes the leaders of all shards confirm their terms.
-            int pauseMs = heartbeat == Heartbeat.PING ? 5 * PAUSE_MS : PAUSE_MS;
+            int pauseMs = heartbeat == Heartbeat.PING ? 3 * PAUSE_MS : PAUSE_MS;
             start("cached reads after " + heartbeat, bucket, pauseMs, reader);
         }
     }
@@ -212,10 +215,10 @@ public final class SoakLoad implements AutoCloseable {
             Accounts.open(client);
             return client;
         });
-        start("transfers by MULTI", "redis", 3 * PAUSE_MS, onAccounts(Accounts::transferByMulti));
-        start("transfers by WATCH", "redis", 3 * PAUSE_MS, onAccounts(Accounts::transferByWatch));
-        start("transfers by script", "redis", 3 * PAUSE_MS, onAccounts(Accounts::transferByScript));
-        start("audits", "redis", 8 * PAUSE_MS, onAccounts(Accounts::auditInAnyWay));
+        start("transfers by MULTI", "redis", 2 * PAUSE_MS, onAccounts(Accounts::transferByMulti));
+        start("transfers by WATCH", "redis", 2 * PAUSE_MS, onAccounts(Accounts::transferByWatch));
+        start("transfers by script", "redis", 2 * PAUSE_MS, onAccounts(Accounts::transferByScript));
+        start("audits", "redis", 4 * PAUSE_MS, onAccounts(Accounts::auditInAnyWay));
     }
 
     private static Application onAccounts(BiPredicate<RoamingClient, SplittableRandom> step) {
@@ -274,7 +277,7 @@ public final class SoakLoad implements AutoCloseable {
             error = String.valueOf(failure.getMessage());
             failed.merge(error, 1L, Long::sum);
             throughput.onFailed();
-            Pause.of(Duration.ofMillis(PAUSE_MS));
+            Pause.of(AFTER_FAILURE);
         } catch (AssertionError wrong) {
             throw new AssertionError(Instant.now() + ", " + client.kind, wrong);
         }
