@@ -2,6 +2,7 @@ package dev.kvorum.e2e;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.soak.Measure;
 import dev.kvorum.e2e.soak.Throughput;
@@ -10,6 +11,7 @@ import dev.kvorum.testkit.Directories;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ final class SoakRecorder implements AutoCloseable {
     private static final Pattern STATUS = Pattern.compile("(?s)RssAnon:\\s*(\\d+).*Threads:\\s*(\\d+)");
 
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final OperatingSystemMXBean machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     private final SoakCluster cluster;
     private final Timeline timeline;
     private final Path liveLogs;
@@ -81,6 +84,7 @@ final class SoakRecorder implements AutoCloseable {
         throughput.sample(timeline);
         List<Node> nodes = cluster.findNodes();
         timeline.add(Measure.NODES, "nodes", nodes.size());
+        timeline.add(Measure.CPU, "all cores", 100 * machine.getCpuLoad());
         nodes.forEach(this::sample);
         try {
             for (Map.Entry<String, LoopVolume> volume : cluster.volumes().entrySet()) {

@@ -8,6 +8,7 @@ public enum Measure {
     LATENCY("Latency, ms"),
     POINT_AGE("Age of the newest recovery point, s"),
     NODES("Running nodes"),
+    CPU("The machine's CPU usage, %"),
     MEMORY("Resident memory, MiB"),
     HEAP("Live heap, MiB"),
     DISK("Disk, MiB"),
