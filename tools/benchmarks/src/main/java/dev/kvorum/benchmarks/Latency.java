@@ -44,6 +44,11 @@ final class Latency implements Callable<Integer> {
     /** Lets the writes that follow a reply end, so that they do not count for the next row. */
     private static final Duration SETTLE = Duration.ofMillis(300);
 
+    /** Leaders go on trimming their journals for several seconds after the last write. */
+    private static final Duration UNTIL_IDLE = Duration.ofSeconds(20);
+
+    private static final int IDLE_SECONDS = 15;
+
     @Mixin
     private NodeOptions nodes = new NodeOptions();
 
@@ -166,13 +171,13 @@ final class Latency implements Callable<Integer> {
     }
 
     private void measureIdle(Servers cluster) {
-        Pause.of(Duration.ofSeconds(seconds));
+        Pause.of(UNTIL_IDLE);
         Zones.Counts before = counts(cluster);
-        Pause.of(Duration.ofSeconds(seconds));
+        Pause.of(Duration.ofSeconds(IDLE_SECONDS));
         Zones.Counts cost = counts(cluster).since(before);
         System.out.printf(
                 "without clients: %s syncs and %d bytes between zones a second%n",
-                decimal((double) cost.syncs() / seconds), cost.bytes() / seconds);
+                decimal((double) cost.syncs() / IDLE_SECONDS), cost.bytes() / IDLE_SECONDS);
     }
 
     private static Optional<Operation> modelled(Request request) {
