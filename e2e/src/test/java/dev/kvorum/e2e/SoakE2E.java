@@ -67,10 +67,10 @@ class SoakE2E {
     private final List<String> findings = new ArrayList<>();
     private final List<Timeline.Span> cycles = new ArrayList<>();
     private final SortedMap<String, String> backupJobs = new TreeMap<>();
+    private final Availability availability = new Availability();
     private final List<String> misses = new ArrayList<>();
     private final Throughput throughput = new Throughput();
     private final Timeline timeline = new Timeline(() -> ScaledCluster.secondsSince(this.begunNs));
-    private final Availability availability = new Availability(timeline);
     private long begunNs = System.nanoTime();
     private String oldestBackup = "";
     private String oldestLogFile = "";

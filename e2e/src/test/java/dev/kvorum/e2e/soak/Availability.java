@@ -22,15 +22,6 @@ public final class Availability {
     private static final int GRACE_SECONDS = 10;
     private static final int MIN_PERCENT = 80;
 
-    /**
-     * Six nodes can saturate the machine with moves, backups and restores, and then all answers are slow, whatever the
-     * fault. Three nodes leave it room, so a fault that makes them busy has no such excuse.
-     */
-    private static final int MIN_PERCENT_WHEN_SATURATED = 20;
-
-    private static final int SATURATED_CPU_PERCENT = 95;
-    private static final int USUAL_NODES = 3;
-
     /** The share of a shorter time would depend on a single slow request, so only its errors count. */
     private static final int MIN_SECONDS_FOR_SHARE = 10;
 
@@ -44,11 +35,6 @@ public final class Availability {
             @Nullable String error) {}
 
     private final List<Request> requests = new ArrayList<>();
-    private final Timeline timeline;
-
-    public Availability(Timeline timeline) {
-        this.timeline = timeline;
-    }
 
     synchronized void onEnded(String node, String bucket, double begunSecond, @Nullable String error) {
         requests.add(new Request(node, bucket, begunSecond, error));
@@ -58,9 +44,6 @@ public final class Availability {
     public synchronized Verdict judge(Span fault, Collection<String> healthyNodes) {
         Span judged = new Span(fault.from() + GRACE_SECONDS, fault.to());
         double seconds = judged.to() - judged.from();
-        boolean isSaturated = timeline.mean(Measure.NODES, judged) > USUAL_NODES
-                && timeline.mean(Measure.CPU, judged) >= SATURATED_CPU_PERCENT;
-        int minPercent = isSaturated ? MIN_PERCENT_WHEN_SATURATED : MIN_PERCENT;
         List<String> misses = new ArrayList<>();
         long lowestPercent = 100;
         for (String node : healthyNodes) {
@@ -72,7 +55,7 @@ public final class Availability {
                         .toList();
                 long percent = (long) (100.0 * (sent.size() - errors.size()) / (seconds * REQUESTS_PER_SECOND));
                 lowestPercent = Math.min(lowestPercent, percent);
-                if (!errors.isEmpty() || (seconds >= MIN_SECONDS_FOR_SHARE && percent < minPercent)) {
+                if (!errors.isEmpty() || (seconds >= MIN_SECONDS_FOR_SHARE && percent < MIN_PERCENT)) {
                     misses.add("%s served %d %% in %s, with %d errors %s"
                             .formatted(node, percent, bucket, errors.size(), new TreeSet<>(errors)));
                 }
@@ -85,8 +68,7 @@ public final class Availability {
         return new Verdict(
                 seconds < MIN_SECONDS_FOR_SHARE
                         ? misses.size() + " clients of healthy nodes got errors"
-                        : "healthy nodes served at least " + lowestPercent
-                                + (isSaturated ? " % on a saturated machine" : " %"),
+                        : "healthy nodes served at least " + lowestPercent + " %",
                 misses);
     }
 

@@ -6,15 +6,12 @@ import dev.kvorum.e2e.soak.Availability.Verdict;
 import dev.kvorum.e2e.soak.Timeline.Span;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class AvailabilityTest {
 
     private static final Span FAULT = new Span(100, 125);
 
-    private final Timeline timeline = new Timeline(() -> 115);
-    private final Availability availability = new Availability(timeline);
+    private final Availability availability = new Availability();
 
     @Test
     void errorsOfTheFirstTenSecondsOfTheSickNodeAndAfterTheFaultDoNotCount() {
@@ -44,25 +41,6 @@ class AvailabilityTest {
         availability.onEnded("b", "redis", 124, null);
 
         assertThat(misses(FAULT, "a", "b")).containsExactly("b served 78 % in single, with 0 errors []");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"6, 99, 0", "6, 90, 3", "3, 99, 3"})
-    void halfTheRateSufficesOnlyIfAddedNodesSaturateTheMachine(int nodes, int cpuPercent, int missed) {
-        run(nodes, cpuPercent);
-        serve("a", 110, 118);
-
-        assertThat(misses(FAULT, "a")).hasSize(missed);
-    }
-
-    @Test
-    void aSaturatedMachineExcusesNoErrorAndNoHang() {
-        run(6, 100);
-        serve("a", 110, 125);
-        availability.onEnded("a", "redis", 111, "TIMEOUT");
-        serve("b", 110, 112);
-
-        assertThat(misses(FAULT, "a", "b")).hasSize(4).contains("a served 100 % in redis, with 1 errors [TIMEOUT]");
     }
 
     @Test
@@ -96,11 +74,6 @@ class AvailabilityTest {
 
     private List<String> misses(Span fault, String... healthy) {
         return availability.judge(fault, List.of(healthy)).misses();
-    }
-
-    private void run(int nodes, int cpuPercent) {
-        timeline.add(Measure.NODES, "nodes", nodes);
-        timeline.add(Measure.CPU, "all cores", cpuPercent);
     }
 
     private void serve(String node, double from, double to) {

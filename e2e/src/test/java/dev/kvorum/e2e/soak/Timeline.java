@@ -63,16 +63,6 @@ public final class Timeline {
         return values[values.length * percentile / 100];
     }
 
-    /** The mean of all lines, or 0 without samples. */
-    double mean(Measure measure, Span span) {
-        return lines(measure).values().stream()
-                .flatMap(List::stream)
-                .filter(sample -> sample.second >= span.from && sample.second < span.to)
-                .mapToDouble(Sample::value)
-                .average()
-                .orElse(0);
-    }
-
     synchronized SortedMap<String, List<Sample>> lines(Measure measure) {
         SortedMap<String, List<Sample>> copy = new TreeMap<>();
         lines.getOrDefault(measure, copy).forEach((name, samples) -> copy.put(name, List.copyOf(samples)));
