@@ -86,9 +86,13 @@ final class SoakChangeLog implements AutoCloseable {
         return points.judge(haveSeveralEnded ? Excuse.SEVERAL_NODES_ENDED : Excuse.NONE);
     }
 
-    /** Checks a restore that has ended, and begins another if that is due. Call it after {@link #judge}. */
+    /**
+     * Checks a restore that has ended, and begins another if that is due. None begins while the cluster has grown,
+     * because six nodes leave too little CPU time for it. Call it after {@link #judge}.
+     */
     void restoreAround(SoakFaults.Injected fault) {
-        if (isIdle() && Instant.now().isAfter(restoreBegun.plus(BETWEEN_RESTORES))) {
+        boolean hasGrown = judgedNodes.size() > SoakCluster.ZONES.size();
+        if (isIdle() && !hasGrown && Instant.now().isAfter(restoreBegun.plus(BETWEEN_RESTORES))) {
             Point point = points.anyAfter(fault.begun(), random);
             String spec =
                     "cluster: %s, bucket: redis, into: %s, at: '%s'".formatted(cluster.name(), COPY, point.time());

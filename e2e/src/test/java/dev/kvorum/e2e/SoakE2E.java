@@ -251,6 +251,7 @@ class SoakE2E {
             recorder.sampleHeap(survivor);
             Pause.of(REST);
             log.judge(fault).ifPresent(miss -> noteMiss(fault, miss));
+            recorder.awaitSpareCpu();
             log.restoreAround(fault);
         }
 

@@ -8,12 +8,14 @@ import dev.kvorum.e2e.soak.Measure;
 import dev.kvorum.e2e.soak.Throughput;
 import dev.kvorum.e2e.soak.Timeline;
 import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +31,8 @@ import java.util.stream.Stream;
 final class SoakRecorder implements AutoCloseable {
 
     private static final int EVERY_SECONDS = 5;
+    private static final int BUSY_PERCENT = 75;
+    private static final int MAX_BUSY_SECONDS = 60;
     private static final double MIB = 1 << 20;
     private static final Pattern ERROR = Pattern.compile(" ERROR |A fatal error|OutOfMemoryError|Exception in thread");
     private static final Pattern STATUS = Pattern.compile("(?s)RssAnon:\\s*(\\d+).*Threads:\\s*(\\d+)");
@@ -40,6 +44,7 @@ final class SoakRecorder implements AutoCloseable {
     private final Path liveLogs;
     private final Path directory;
     private final ScheduledFuture<?> sampling;
+    private volatile double cpuPercent;
 
     SoakRecorder(SoakCluster cluster, Timeline timeline, Throughput throughput, Path liveLogs, Path directory) {
         this.cluster = cluster;
@@ -67,6 +72,17 @@ final class SoakRecorder implements AutoCloseable {
         }
     }
 
+    /**
+     * Waits while the machine is busy, as it is while restarted nodes compile their code, but for a minute at most. The
+     * next fault is judged alike in either case.
+     */
+    void awaitSpareCpu() {
+        double end = timeline.now() + MAX_BUSY_SECONDS;
+        while (cpuPercent > BUSY_PERCENT && timeline.now() < end) {
+            Pause.of(Duration.ofSeconds(1));
+        }
+    }
+
     /** The lines that a cluster's nodes have logged as errors in this directory. */
     static List<String> loggedErrors(Path logs, String cluster) throws IOException {
         List<String> errors = new ArrayList<>();
@@ -84,7 +100,8 @@ final class SoakRecorder implements AutoCloseable {
         throughput.sample(timeline);
         List<Node> nodes = cluster.findNodes();
         timeline.add(Measure.NODES, "nodes", nodes.size());
-        timeline.add(Measure.CPU, "all cores", 100 * machine.getCpuLoad());
+        cpuPercent = 100 * machine.getCpuLoad();
+        timeline.add(Measure.CPU, "all cores", cpuPercent);
         nodes.forEach(this::sample);
         try {
             for (Map.Entry<String, LoopVolume> volume : cluster.volumes().entrySet()) {
