@@ -224,6 +224,10 @@ final class SoakCluster implements AutoCloseable {
         ground.run("patch", "kvc/" + name, "--type=merge", "-p", "{\"spec\":{\"autoscaling\":{\"maxReplicas\":6}}}");
     }
 
+    void limitMoves(String bytesPerSecond) {
+        ground.patchSpec(name, "{'rebalance':{'bytesPerSecondPerNode':'" + bytesPerSecond + "'}}");
+    }
+
     String field(String path) {
         return ground.run("get", "kvc/" + name, "-o", "jsonpath={" + path + "}");
     }

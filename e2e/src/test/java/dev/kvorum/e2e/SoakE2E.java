@@ -218,14 +218,19 @@ class SoakE2E {
             cycles.add(new Timeline.Span(from, timeline.now()));
         }
 
-        /** The autoscaler starts no scale-down while nodes keep failing, so faults wait until it has decided. */
+        /**
+         * The autoscaler starts no scale-down while nodes keep failing, so faults wait until it has decided. Slow moves
+         * leave CPU time for the clients, and meet several faults. One that a fault has interrupted is slower still.
+         */
         private void resizeUntil(int size, double endSecond) throws IOException {
+            cluster.limitMoves("256Ki");
             SoakCluster.await("the autoscaler wants " + size + " nodes", () -> {
                 load.assertRight();
                 return cluster.field(".status.autoscaler.targetReplicas").equals(Integer.toString(size));
             });
             System.out.printf("%5.0f s: %s%n", timeline.now(), cluster.field(".status.autoscaler.reason"));
             disturbUntil(endSecond);
+            cluster.limitMoves("128Mi");
             SoakCluster.await("the cluster has " + size + " nodes", () -> {
                 load.assertRight();
                 return cluster.findNodes().size() == size && cluster.isSettled();
