@@ -149,7 +149,7 @@ class SoakE2E {
                     judgePruning(cluster.oldestLogFile(store));
                 }
                 while (MINUTES >= CYCLE_MINUTES && !faults.hasInjectedEachKind()) {
-                    run.disturb();
+                    run.disturb(timeline.now());
                 }
             }
             return run.endUnharmed();
@@ -239,11 +239,11 @@ class SoakE2E {
 
         private void disturbUntil(double endSecond) throws IOException {
             do {
-                disturb();
+                disturb(endSecond);
             } while (timeline.now() < endSecond);
         }
 
-        void disturb() throws IOException {
+        void disturb(double endSecond) throws IOException {
             SoakFaults.Injected fault = faults.injectNext();
             load.awaitProgress();
             Availability.Verdict verdict = availability.judge(fault.span(), fault.healthy());
@@ -256,7 +256,7 @@ class SoakE2E {
             recorder.sampleHeap(survivor);
             Pause.of(REST);
             log.judge(fault).ifPresent(miss -> noteMiss(fault, miss));
-            recorder.awaitSpareCpu();
+            recorder.awaitSpareCpu(endSecond);
             log.restoreAround(fault);
         }
 

@@ -32,7 +32,6 @@ final class SoakRecorder implements AutoCloseable {
 
     private static final int EVERY_SECONDS = 5;
     private static final int BUSY_PERCENT = 75;
-    private static final int MAX_BUSY_SECONDS = 60;
     private static final double MIB = 1 << 20;
     private static final Pattern ERROR = Pattern.compile(" ERROR |A fatal error|OutOfMemoryError|Exception in thread");
     private static final Pattern STATUS = Pattern.compile("(?s)RssAnon:\\s*(\\d+).*Threads:\\s*(\\d+)");
@@ -72,13 +71,9 @@ final class SoakRecorder implements AutoCloseable {
         }
     }
 
-    /**
-     * Waits while the machine is busy, as it is while restarted nodes compile their code, but for a minute at most. The
-     * next fault is judged alike in either case.
-     */
-    void awaitSpareCpu() {
-        double end = timeline.now() + MAX_BUSY_SECONDS;
-        while (cpuPercent > BUSY_PERCENT && timeline.now() < end) {
+    /** On a saturated machine healthy nodes stall too, so a fault would not be the only one. */
+    void awaitSpareCpu(double endSecond) {
+        while (cpuPercent > BUSY_PERCENT && timeline.now() < endSecond) {
             Pause.of(Duration.ofSeconds(1));
         }
     }
