@@ -12,10 +12,9 @@ spec:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 1Gi}
   autoscaling:
-    mode: Auto
+    mode: Recommend
     minReplicas: 3
-    # The test raises this after the first writes, which are faster than any rush.
-    maxReplicas: 3
+    maxReplicas: 6
     # Three nodes suffice below 270 requests a second. The usual load is well below that, and a rush well above.
     targets: {opsPerNode: 100}
     scaleUp: {stabilizationSeconds: 20}

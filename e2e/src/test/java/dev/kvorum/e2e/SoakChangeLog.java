@@ -88,7 +88,7 @@ final class SoakChangeLog implements AutoCloseable {
 
     /**
      * Checks a restore that has ended, and begins another if that is due. None begins while the cluster has grown,
-     * because six nodes leave too little CPU time for it. Call it after {@link #judge}.
+     * because a resize leaves too little CPU time for it. Call it after {@link #judge}.
      */
     void restoreAround(SoakFaults.Injected fault) {
         boolean hasGrown = judgedNodes.size() > SoakCluster.ZONES.size();

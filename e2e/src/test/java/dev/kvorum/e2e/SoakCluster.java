@@ -216,12 +216,8 @@ final class SoakCluster implements AutoCloseable {
                                 .equals("True"));
     }
 
-    /** Waits until the autoscaler has forgotten the first writes, and then lets it grow the cluster. */
-    void allowSixNodes() {
-        await(
-                "the autoscaler wants no more nodes",
-                () -> field(".status.autoscaler.reason").startsWith("Steady"));
-        ground.run("patch", "kvc/" + name, "--type=merge", "-p", "{\"spec\":{\"autoscaling\":{\"maxReplicas\":6}}}");
+    void resize(int replicas) {
+        ground.patchSpec(name, "{'replicas':" + replicas + "}");
     }
 
     void limitMoves(String bytesPerSecond) {

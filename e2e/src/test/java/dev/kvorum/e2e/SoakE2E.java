@@ -36,14 +36,14 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The soak test: a {@link SoakLoad} under {@link SoakFaults}, on a cluster with TLS, users, continuous backup and
- * autoscaling. The load has a rush in each cycle of about half an hour, for which the cluster grows to six nodes. The
- * first cycle fills the caches. A node that is never restarted must then need no more resources in the last cycle than
- * in the second. In the end, new clusters are restored from the last recovery point and from the last backup, and must
- * hold all that was acknowledged. A miss of {@link Availability} or of the {@link SoakChangeLog} fails the test only
- * then, so that one run shows all of them.
+ * The soak test: a {@link SoakLoad} under {@link SoakFaults}, on a cluster with TLS, users and continuous backup.
+ * The load has a rush in each cycle of about half an hour, for which the cluster gets a fourth node. The first cycle
+ * fills the caches. A node that is never restarted must then need no more resources in the last cycle than in the
+ * second. In the end, new clusters are restored from the last recovery point and from the last backup, and must hold
+ * all that was acknowledged. A miss of {@link Availability} or of the {@link SoakChangeLog} fails the test only then,
+ * so that one run shows all of them.
  */
-@Needs({Ability.LOOPBACK_FILTER, Ability.LOOP_DEVICES, Ability.SIX_NODES})
+@Needs({Ability.LOOPBACK_FILTER, Ability.LOOP_DEVICES})
 @Order(Grounds.AFTER_DEMO)
 @EnabledIfSystemProperty(named = "kvorum.e2e.soakMinutes", matches = ".+", disabledReason = "runs with --soak")
 class SoakE2E {
@@ -133,7 +133,6 @@ class SoakE2E {
             cluster.syncs().delayAll(SYNC);
             load.awaitProgress();
             log.awaitPointAfter(Instant.now());
-            cluster.allowSixNodes();
             begunNs = System.nanoTime();
             for (Node node : firstNodes) {
                 load.startOn(node.name(), bucket -> cluster.clientOf(node, bucket), availability, timeline);
@@ -204,9 +203,9 @@ class SoakE2E {
             double planned = cycles.size() * seconds;
             disturbUntil(planned + 0.3 * seconds);
             load.beginRush();
-            resizeUntil(6, planned + 0.65 * seconds);
+            resizeUntil(6, 4, planned + 0.65 * seconds);
             load.endRush();
-            resizeUntil(3, planned + seconds);
+            resizeUntil(3, 3, planned + seconds);
             assertThat(Collections.frequency(backupJobs.values(), "Completed"))
                     .as("the completed backup jobs")
                     .isGreaterThan(backups);
@@ -219,16 +218,18 @@ class SoakE2E {
         }
 
         /**
-         * The autoscaler starts no scale-down while nodes keep failing, so faults wait until it has decided. Slow moves
-         * leave CPU time for the clients, and meet several faults. One that a fault has interrupted is slower still.
+         * The autoscaler only recommends, because it adds a node to each zone, and six nodes can saturate two cores. It
+         * recommends no scale-down while nodes keep failing, so faults wait until it has decided. Slow moves leave CPU
+         * time for the clients, and meet several faults. One that a fault has interrupted is slower still.
          */
-        private void resizeUntil(int size, double endSecond) throws IOException {
+        private void resizeUntil(int recommended, int size, double endSecond) throws IOException {
             cluster.limitMoves("256Ki");
-            SoakCluster.await("the autoscaler wants " + size + " nodes", () -> {
+            SoakCluster.await("the autoscaler wants " + recommended + " nodes", () -> {
                 load.assertRight();
-                return cluster.field(".status.autoscaler.targetReplicas").equals(Integer.toString(size));
+                return cluster.field(".status.autoscaler.targetReplicas").equals(Integer.toString(recommended));
             });
             System.out.printf("%5.0f s: %s%n", timeline.now(), cluster.field(".status.autoscaler.reason"));
+            cluster.resize(size);
             disturbUntil(endSecond);
             cluster.limitMoves("128Mi");
             SoakCluster.await("the cluster has " + size + " nodes", () -> {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 final class SoakRecorder implements AutoCloseable {
 
     private static final int EVERY_SECONDS = 5;
-    private static final int BUSY_PERCENT = 75;
+    private static final int BUSY_PERCENT = 85;
     private static final double MIB = 1 << 20;
     private static final Pattern ERROR = Pattern.compile(" ERROR |A fatal error|OutOfMemoryError|Exception in thread");
     private static final Pattern STATUS = Pattern.compile("(?s)RssAnon:\\s*(\\d+).*Threads:\\s*(\\d+)");

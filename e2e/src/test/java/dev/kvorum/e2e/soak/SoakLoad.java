@@ -35,7 +35,7 @@ public final class SoakLoad implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration AFTER_FAILURE = Duration.ofMillis(400);
 
-    /** Six nodes and the clients share two cores, of which enough must stay free to judge availability. */
+    /** The nodes and the clients share two cores, of which enough must stay free to judge availability. */
     private static final int PAUSE_MS = 1_000;
 
     /** With long pauses, a fault's latency hardly lowers the rate, which would make the cluster shrink too early. */
