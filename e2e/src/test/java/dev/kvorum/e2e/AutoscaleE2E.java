@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
  * are low and its stabilization windows short, so that the test can run on one computer.
  */
 @Needs({Ability.SIX_NODES, Ability.POD_NETWORK})
+@Order(Grounds.AFTER_DEMO)
 class AutoscaleE2E {
     private static final int BASE_PER_SECOND = 30;
     private static final int SHARDS = 32;
@@ -29,7 +31,7 @@ class AutoscaleE2E {
             + " targets: {opsPerNode: 25, p99Milliseconds: " + P99_TARGET_MS + "},"
             + " scaleUp: {stabilizationSeconds: 10}, scaleDown: {stabilizationSeconds: 20}}";
 
-    private final Ground ground = Grounds.shared();
+    private final Ground ground = Grounds.empty();
     private final ScaledCluster cluster = ScaledCluster.small(ground, 3, SHARDS);
     private final String manifest =
             ScaledCluster.smallManifest(ground, 3, SHARDS).replace("{mode: \"Off\"}", AUTO);
