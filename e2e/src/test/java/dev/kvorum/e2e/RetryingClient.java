@@ -84,6 +84,10 @@ final class RetryingClient implements AutoCloseable {
             retrying.incrementAndGet();
             LockSupport.parkNanos(BACK_OFF.toNanos());
             String second = another(known, node);
+            if (second.equals(first)) {
+                // Connections that were in use at the failure are idle now, and their nodes may have left as well.
+                forget(pool(second));
+            }
             try {
                 return new Answer(once(second, words), true);
             } catch (IOException again) {
@@ -124,8 +128,12 @@ final class RetryingClient implements AutoCloseable {
         return health.computeIfAbsent(host, NodeHealth::new);
     }
 
+    private ConcurrentLinkedDeque<Connection> pool(String host) {
+        return idle.computeIfAbsent(host, known -> new ConcurrentLinkedDeque<>());
+    }
+
     private @Nullable String once(String host, String... words) throws IOException {
-        ConcurrentLinkedDeque<Connection> pool = idle.computeIfAbsent(host, known -> new ConcurrentLinkedDeque<>());
+        ConcurrentLinkedDeque<Connection> pool = pool(host);
         Connection connection = null;
         try {
             connection = connection(host, pool);
