@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.api.model.SecurityContext;
 import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,7 +29,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** The container in which a node runs. */
-final class NodeContainer {
+public final class NodeContainer {
+
+    /** How long Services may go on routing new connections to a pod that has become unready. */
+    public static final Duration ROUTING_DELAY = Duration.ofSeconds(5);
 
     static final String DATA = "data";
     static final String CONFIG = "config";
@@ -40,7 +44,6 @@ final class NodeContainer {
     private static final String CONFIG_PATH = "/etc/kvorum";
     private static final String ADMIN_PATH = "/etc/kvorum-admin";
     private static final String KEYS_PATH = "/etc/kvorum-keys";
-    private static final long SECONDS_TO_BE_FORGOTTEN = 5;
 
     /** It lacks the usual prefix, because older nodes exit on a {@code KVORUM_} variable that they do not know. */
     private static final String KEYS_VARIABLE = "KV_NODE_KEYS";
@@ -96,7 +99,7 @@ final class NodeContainer {
     private static Lifecycle lifecycle() {
         return new LifecycleBuilder()
                 .withNewPreStop()
-                .withNewSleep(SECONDS_TO_BE_FORGOTTEN)
+                .withNewSleep(ROUTING_DELAY.toSeconds())
                 .endPreStop()
                 .build();
     }

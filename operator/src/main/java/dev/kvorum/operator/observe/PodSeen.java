@@ -1,6 +1,7 @@
 package dev.kvorum.operator.observe;
 
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.desired.NodeContainer;
 import dev.kvorum.operator.desired.Topology.Place;
 import dev.kvorum.operator.node.NodeReport;
 import io.fabric8.kubernetes.api.model.ContainerState;
@@ -9,6 +10,7 @@ import io.fabric8.kubernetes.api.model.ContainerStateWaiting;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param address IP address; null before the pod has one
  * @param host the Kubernetes node on which the pod runs; null before it is scheduled
  * @param ready whether Services send clients to the pod: it passes the readiness probe, and is not being deleted
+ * @param readinessSince when the pod last became ready or unready
  * @param life state of the container in which the store runs, whatever the pod's other containers do
  * @param unscheduled the scheduler's message while it finds no host for the pod
  * @param unscheduledSince when the scheduler first said so
@@ -45,6 +48,7 @@ public record PodSeen(
         @Nullable String address,
         @Nullable String host,
         boolean ready,
+        @Nullable Instant readinessSince,
         Life life,
         boolean terminating,
         @Nullable String unscheduled,
@@ -89,6 +93,7 @@ public record PodSeen(
                 pod.getStatus() == null ? null : pod.getStatus().getPodIP(),
                 pod.getSpec() == null ? null : pod.getSpec().getNodeName(),
                 isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null,
+                condition(pod, "Ready").map(PodSeen::since).orElse(null),
                 life(container, scheduled.isPresent()),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 unscheduled.orElse(null),
@@ -113,6 +118,13 @@ public record PodSeen(
                 .flatMap(_ -> condition(pod, "Ready"))
                 .filter(seen -> "False".equals(seen.getStatus()) && !"ReadinessGatesNotReady".equals(seen.getReason()))
                 .isPresent();
+    }
+
+    /** Whether Services may still send new clients here. A kubelet's wrong clock shortens the delay, or doubles it. */
+    public boolean getsClients(Instant now) {
+        return ready
+                || (readinessSince != null
+                        && Duration.between(readinessSince, now).abs().compareTo(NodeContainer.ROUTING_DELAY) < 0);
     }
 
     public boolean running() {

@@ -95,7 +95,7 @@ public final class Planner {
                 AuthoritySteps::declareBuckets,
                 AuthoritySteps::deleteBuckets,
                 LiveSettings::change,
-                Scaling::step,
+                (seen, desired) -> Scaling.step(seen, desired, now),
                 Leavers::removePods,
                 VolumeClaims::release,
                 (_, _) -> replacement.beforeRestarts(),

@@ -17,6 +17,7 @@ import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -56,13 +57,14 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
      * Plans the next actions of a resize, and updates the rate limit for moving shards. This step never blocks the
      * later steps of the pass, because a stuck resize may need one of them, such as a restart of nodes.
      */
-    static Step step(Observed seen, DesiredState desired) {
+    static Step step(Observed seen, DesiredState desired, Instant now) {
         var scaling = new Scaling(seen, desired.roster());
         var actions = new ArrayList<Action>();
         if (scaling.mayOrder()) {
             scaling.throttle().ifPresent(actions::add);
             actions.addAll(desired.roster().leavers().giveUp());
             scaling.turn().ifPresent(turn -> actions.addAll(turn.actions()));
+            actions.removeIf(action -> scaling.retiresTooSoon(action, now));
         }
         return Step.proceed("change the ring", actions);
     }
@@ -228,6 +230,15 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
         String who = leavers.stream().map(this::leaver).collect(Collectors.joining(", "));
         return Optional.of(
                 Turn.of(Reason.NODES_LEAVING, "removing nodes that hold no shards: " + who + leaderless(), actions));
+    }
+
+    /** Services learn only after a while that a pod has become unready. */
+    private boolean retiresTooSoon(Action action, Instant now) {
+        return action instanceof Action.Order(RingOrder.Retire(String id), String _)
+                && roster.members().stream()
+                        .filter(node -> node.id().equals(id))
+                        .flatMap(node -> seen.pod(node.name()).stream())
+                        .anyMatch(pod -> pod.getsClients(now));
     }
 
     /** The name of a member without shards, and what its retirement waits for. */

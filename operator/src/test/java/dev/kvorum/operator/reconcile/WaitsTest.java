@@ -7,7 +7,9 @@ import dev.kvorum.operator.fake.FakeStats;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.CopyReport;
 import dev.kvorum.operator.plan.step.ConditionType;
+import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -117,6 +119,28 @@ class WaitsTest {
 
         assertThat(ground.message(ConditionType.RING_STABLE))
                 .contains(TARGET + " (cannot be drained", "delete its pod");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 5", "3600, 1"})
+    void retirementWaitsUntilServicesKnowThatThePodIsUnready(int kubeletAheadSeconds, int retiredAfterSeconds) {
+        ground.apply("replicas: 4");
+        ring.hold();
+        ground.apply("replicas: 3");
+        ring.finish();
+        ground.passOnce();
+        String since = ground.now().plusSeconds(kubeletAheadSeconds).toString();
+        ground.api.edit(Pod.class, TARGET, pod -> {
+            PodCondition ready = pod.getStatus().getConditions().getFirst();
+            ready.setStatus("False");
+            ready.setLastTransitionTime(since);
+        });
+
+        for (int second = 1; second <= retiredAfterSeconds; second++) {
+            assertThat(ground.events("Normal").map(Event::getReason)).doesNotContain("NodeRetired");
+            ground.passOnce();
+        }
+        assertThat(ground.events("Normal").map(Event::getReason)).contains("NodeRetired");
     }
 
     @Test
