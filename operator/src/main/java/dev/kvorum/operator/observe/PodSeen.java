@@ -93,7 +93,7 @@ public record PodSeen(
                 pod.getStatus() == null ? null : pod.getStatus().getPodIP(),
                 pod.getSpec() == null ? null : pod.getSpec().getNodeName(),
                 isReady(pod) && pod.getMetadata().getDeletionTimestamp() == null,
-                condition(pod, "Ready").map(PodSeen::since).orElse(null),
+                readinessSince(pod),
                 life(container, scheduled.isPresent()),
                 pod.getMetadata().getDeletionTimestamp() != null,
                 unscheduled.orElse(null),
@@ -195,6 +195,16 @@ public record PodSeen(
         return condition(pod, "Ready")
                 .filter(seen -> "True".equals(seen.getStatus()))
                 .isPresent();
+    }
+
+    /** Services drop a pod as soon as it is deleted, whatever its condition says. */
+    private static @Nullable Instant readinessSince(Pod pod) {
+        Instant deadline = instant(pod.getMetadata().getDeletionTimestamp());
+        if (deadline != null && isReady(pod)) {
+            Long graceSeconds = pod.getMetadata().getDeletionGracePeriodSeconds();
+            return graceSeconds == null ? deadline : deadline.minusSeconds(graceSeconds);
+        }
+        return condition(pod, "Ready").map(PodSeen::since).orElse(null);
     }
 
     private static @Nullable Instant since(PodCondition condition) {

@@ -211,10 +211,7 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
      * clients. So each is first drained, and retired only when Services no longer route to it.
      */
     private Optional<Turn> leaving() {
-        List<String> wanted = roster.wantedPods();
-        List<Node> leavers = roster.members().stream()
-                .filter(node -> !wanted.contains(node.name()))
-                .toList();
+        List<Node> leavers = unwantedMembers();
         if (leavers.isEmpty()) {
             return Optional.empty();
         }
@@ -232,11 +229,17 @@ record Scaling(Observed seen, Roster roster, Growth growth) {
                 Turn.of(Reason.NODES_LEAVING, "removing nodes that hold no shards: " + who + leaderless(), actions));
     }
 
-    /** Services learn only after a while that a pod has become unready. */
+    private List<Node> unwantedMembers() {
+        List<String> wanted = roster.wantedPods();
+        return roster.members().stream()
+                .filter(node -> !wanted.contains(node.name()))
+                .toList();
+    }
+
+    /** Services learn only after a while that a pod has become unready. All leavers wait for the last of them. */
     private boolean retiresTooSoon(Action action, Instant now) {
-        return action instanceof Action.Order(RingOrder.Retire(String id), String _)
-                && roster.members().stream()
-                        .filter(node -> node.id().equals(id))
+        return action instanceof Action.Order(RingOrder.Retire _, String _)
+                && unwantedMembers().stream()
                         .flatMap(node -> seen.pod(node.name()).stream())
                         .anyMatch(pod -> pod.getsClients(now));
     }

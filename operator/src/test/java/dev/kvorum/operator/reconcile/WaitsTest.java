@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Event;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,19 +125,53 @@ class WaitsTest {
     @ParameterizedTest
     @CsvSource({"0, 5", "3600, 1"})
     void retirementWaitsUntilServicesKnowThatThePodIsUnready(int kubeletAheadSeconds, int retiredAfterSeconds) {
-        ground.apply("replicas: 4");
+        drainDownToThreeFrom(4);
+
+        turnUnready(TARGET, ground.now().plusSeconds(kubeletAheadSeconds));
+
+        assertFirstRetirementAfter(retiredAfterSeconds);
+    }
+
+    @Test
+    void leaversWaitForTheLastThatBecameUnready() {
+        drainDownToThreeFrom(5);
+
+        turnUnready(TARGET, ground.now().minusSeconds(60));
+        turnUnready("demo-zone-b-1", ground.now().minusSeconds(2));
+
+        assertFirstRetirementAfter(3);
+    }
+
+    @Test
+    void retirementWaitsUntilServicesKnowThatThePodIsDeleted() {
+        drainDownToThreeFrom(4);
+
+        ground.api.edit(Pod.class, TARGET, pod -> {
+            pod.getMetadata().setDeletionTimestamp(ground.now().plusSeconds(30).toString());
+            pod.getMetadata().setDeletionGracePeriodSeconds(30L);
+        });
+
+        assertFirstRetirementAfter(5);
+    }
+
+    private void drainDownToThreeFrom(int replicas) {
+        ground.apply("replicas: " + replicas);
         ring.hold();
         ground.apply("replicas: 3");
         ring.finish();
         ground.passOnce();
-        String since = ground.now().plusSeconds(kubeletAheadSeconds).toString();
-        ground.api.edit(Pod.class, TARGET, pod -> {
+    }
+
+    private void turnUnready(String name, Instant since) {
+        ground.api.edit(Pod.class, name, pod -> {
             PodCondition ready = pod.getStatus().getConditions().getFirst();
             ready.setStatus("False");
-            ready.setLastTransitionTime(since);
+            ready.setLastTransitionTime(since.toString());
         });
+    }
 
-        for (int second = 1; second <= retiredAfterSeconds; second++) {
+    private void assertFirstRetirementAfter(int seconds) {
+        for (int second = 1; second <= seconds; second++) {
             assertThat(ground.events("Normal").map(Event::getReason)).doesNotContain("NodeRetired");
             ground.passOnce();
         }
