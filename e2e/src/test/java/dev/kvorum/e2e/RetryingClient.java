@@ -84,7 +84,7 @@ final class RetryingClient implements AutoCloseable {
             retrying.incrementAndGet();
             LockSupport.parkNanos(BACK_OFF.toNanos());
             String second = another(known, node);
-            if (second.equals(first)) {
+            if (second.equals(first) && !(failed instanceof RedisTalk.ErrorReply)) {
                 // Connections that were in use at the failure are idle now, and their nodes may have left as well.
                 forget(pool(second));
             }
