@@ -29,7 +29,7 @@ final class SoakFaults {
 
     private enum Kind {
         KILL("kill -9 of a node"),
-        KILL_MANY("kill -9 of two zones"),
+        KILL_MANY("kill -9 of all nodes but one"),
         KILL_OPERATOR("kill -9 of the operator"),
         PAUSE("pause"),
         ISOLATION("isolation of a zone"),
@@ -157,7 +157,7 @@ final class SoakFaults {
         Duration time = Duration.ofMillis(random.nextLong(500, 20_000));
         return switch (kind) {
             case KILL -> kill(List.of(mortal.get(random.nextInt(mortal.size()))));
-            case KILL_MANY -> new Effect(kill(in(all, SoakCluster.ZONES.subList(1, 3))).detail, all);
+            case KILL_MANY -> new Effect(kill(mortal).detail, all);
             case KILL_OPERATOR -> killOperator();
             case PAUSE -> pause(all.get(random.nextInt(all.size())), time);
             case ISOLATION -> new Effect(separate(first, in(all, zones.subList(1, 3)), time), first);
