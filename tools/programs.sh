@@ -9,6 +9,7 @@
 own=$home/.tools
 PATH=$own/bin:$PATH
 all_programs='jdk maven kubectl helm promtool shellcheck rclone valkey-server crane jq actionlint'
+maven_release=3.10.3
 machine_cas=/etc/ssl/certs/java/cacerts
 jdk_found=
 maven_found=
@@ -23,7 +24,7 @@ describe() {
   title=$1 executable=$1 debian=$1 formula=$1
   case $1 in
     jdk) title='JDK 25' executable=javac conda=openjdk=25 debian=openjdk-25-jdk-headless formula=openjdk@25 ;;
-    maven) title='Maven (3.8 or newer)' executable=mvn conda=maven=3.9 ;;
+    maven) title='Maven (3.10 or newer)' executable=mvn conda=maven=3.9 ;;
     kubectl) conda=kubernetes-client=1.34 ;;
     helm) title=Helm conda=kubernetes-helm=3.19 debian='' ;;
     promtool) conda='' formula=prometheus ;; # conda-forge's Prometheus lacks it.
@@ -71,7 +72,7 @@ has_maven() {
   # Without a JDK, Maven cannot tell its version.
   [ -n "$jdk_found" ] || return 0
   case $(mvn -v 2>/dev/null | sed -n 's/.*Apache Maven \([0-9][0-9.]*\).*/\1/p') in
-    '' | [12].* | 3.[0-7].*) return 1 ;;
+    '' | [12].* | 3.[0-9].*) return 1 ;;
   esac
   maven_found=1
 }
@@ -139,8 +140,29 @@ download() {
   apt-get "$@" download -qq $packages
 }
 
-# The package managers of this machine that can fetch the program: one for conda-forge, and apt.
+# from_maven MVN: unpacks the Maven that the build needs in $place, and sets $bin. The packages of conda-forge and
+# Debian are older, but any Maven can download a newer one, through the mirrors and proxies of the user's settings.
+from_maven() {
+  bin=apache-maven-$maven_release/bin
+  mkdir -p "$place" && (
+    cd "$place" && "$1" -B -ntp org.apache.maven.plugins:maven-dependency-plugin:3.11.0:unpack \
+      "-Dartifact=org.apache.maven:apache-maven:$maven_release:tar.gz:bin" "-DoutputDirectory=$place"
+  )
+}
+
+# install_with MANAGER PROGRAM
+install_with() {
+  case $1 in
+    mvn) from_maven mvn ;;
+    apt-get) from_debian "$2" ;;
+    *) from_conda "$1" "$2" ;;
+  esac || return 1
+  [ "$2" != maven ] || [ "$1" = mvn ] || from_maven "$place/$bin/mvn"
+}
+
+# The programs of this machine that can fetch the program: an older Maven, a manager for conda-forge, and apt.
 managers_for() {
+  if [ "$1" = maven ] && command -v mvn >/dev/null; then echo mvn; fi
   for manager in micromamba mamba conda; do
     if [ -n "$conda" ] && command -v "$manager" >/dev/null; then
       echo "$manager"
@@ -167,8 +189,7 @@ fetch() {
     remove_interrupted_fetches "$1"
     rm -rf -- "$place"
     if {
-      if [ "$manager" = apt-get ]; then from_debian "$1"; else from_conda "$manager" "$1"; fi &&
-        "$place/$bin/$executable" --help >/dev/null
+      install_with "$manager" "$1" && "$place/$bin/$executable" --help >/dev/null
     } </dev/null >"$own/$1-$manager.log" 2>&1; then
       ln -sf -- "../$1.$$/$bin/$executable" "$own/bin/$executable"
       hash -r
@@ -189,9 +210,13 @@ apt_knows() { [ -n "$1" ] && apt-cache show "$1" 2>/dev/null | grep -q '^Package
 
 # install_command PROGRAM…: the one command that installs them all on this machine
 install_command() {
-  formulas='' debians='' condas='' rest='' apt_has_all=1
+  formulas='' debians='' condas='' rest='' apt_has_all=1 by_hand=''
   for each in "$@"; do
     describe "$each"
+    if [ "$each" = maven ]; then
+      formulas="$formulas $formula" by_hand='# Download Maven from https://maven.apache.org/download.cgi'
+      continue
+    fi
     [ "$each" != promtool ] || apt_knows promtool || debian=prometheus
     formulas="$formulas $formula" debians="$debians $debian" condas=$condas${conda:+ $conda}
     if apt_knows "$debian"; then
@@ -203,11 +228,13 @@ install_command() {
   done
   if [ "$(uname -s)" = Darwin ] || command -v brew >/dev/null; then
     echo "brew install$formulas"
+    return
   elif [ -n "$apt_has_all" ]; then
-    echo "sudo apt-get install$debians"
+    line=${debians:+sudo apt-get install$debians}
   else
-    echo "${condas:+micromamba create -n kvorum -c conda-forge$condas && micromamba activate kvorum}$rest"
+    line="${condas:+micromamba create -n kvorum -c conda-forge$condas && micromamba activate kvorum}$rest"
   fi
+  echo "$line${line:+${by_hand:+ }}$by_hand"
 }
 
 # need REQUIRED [OPTIONAL]: makes the programs of both lists available. The JDK must be named before Maven.

@@ -53,7 +53,7 @@ final class FakeMachine {
         }
         script(directory.resolve("jdk/bin/javac"), "#!/bin/sh\necho javac 25.0.1\n");
         script(directory.resolve("jdk/bin/java"), "#!/bin/sh\necho \"java $*\"\n");
-        maven("3.9.9");
+        maven("3.10.3");
         program("uname", "echo Linux");
         for (String name : List.of("helm", "kubectl", "promtool", "shellcheck")) {
             program(name, "");

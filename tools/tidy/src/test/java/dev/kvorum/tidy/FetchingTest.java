@@ -18,11 +18,25 @@ class FetchingTest {
     private static final String CONDA = """
             echo "$*" >>"${0%/*}/../fetches"
             mkdir -p "$5/bin"
-            for name in mvn javac java kubectl helm shellcheck; do
-              printf '#!/bin/sh\\necho javac 25.0.1, Apache Maven 3.9.9, fetched %s "$@"\\n' $name >"$5/bin/$name"
+            cp "${0%/*}/../old-maven" "$5/bin/mvn"
+            for name in javac java kubectl helm shellcheck; do
+              printf '#!/bin/sh\\necho javac 25.0.1, fetched %s "$@"\\n' $name >"$5/bin/$name"
               chmod +x "$5/bin/$name"
             done
             eval "${FAULT:-}"
+            """;
+
+    /** Can do nothing but unpack a newer Maven. */
+    private static final String OLD_MAVEN = """
+            #!/bin/sh
+            case $* in
+              -v) echo Apache Maven 3.9.16 ;;
+              *:unpack*:apache-maven:3.10.3:*)
+                mkdir -p apache-maven-3.10.3/bin && cd apache-maven-3.10.3/bin
+                printf '#!/bin/sh\\necho Apache Maven 3.10.3, fetched mvn "$@"\\n' >mvn && chmod +x mvn
+                ;;
+              *) exit 1 ;;
+            esac
             """;
 
     /** Has package lists only after an update into a directory of the caller, and promtool only inside prometheus. */
@@ -51,6 +65,7 @@ class FetchingTest {
         this.machine = new FakeMachine(directory);
         this.own = machine.checkout().resolve(".tools");
         machine.program("micromamba", CONDA);
+        FakeMachine.script(directory.resolve("old-maven"), OLD_MAVEN);
     }
 
     @Test
@@ -83,8 +98,20 @@ class FetchingTest {
         machine.maven("3.6.3");
 
         assertThat(run("sim").said()).containsSubsequence("Fetching JDK 25", "Fetching Maven", "fetched java");
-        assertThat(directory.resolve("maven-calls")).doesNotExist();
+        assertThat(Files.readAllLines(directory.resolve("maven-calls")))
+                .singleElement()
+                .asString()
+                .contains(":unpack");
         assertThat(run("sim").said()).contains("fetched java").doesNotContain("Fetching");
+    }
+
+    @Test
+    void anOldMavenFetchesTheNewOneWithoutAPackageManager() throws Exception {
+        machine.remove("micromamba");
+        FakeMachine.script(directory.resolve("bin/mvn"), OLD_MAVEN);
+
+        assertThat(run("test").said()).containsSubsequence("Maven (3.10 or newer) with mvn", "fetched mvn");
+        assertThat(run("test").said()).contains("fetched mvn").doesNotContain("Fetching");
     }
 
     @Test
@@ -123,9 +150,10 @@ class FetchingTest {
         machine.remove("mvn", "helm");
 
         assertThat(machine.run(Map.of("KVORUM_FETCH", "off"), "test")).isEqualTo(new Outcome(1, """
-                kvorum: missing: JDK 25, Maven (3.8 or newer), Helm. To install:
-                  micromamba create -n kvorum -c conda-forge openjdk=25 maven=3.9 kubernetes-helm=3.19 \
-                && micromamba activate kvorum
+                kvorum: missing: JDK 25, Maven (3.10 or newer), Helm. To install:
+                  micromamba create -n kvorum -c conda-forge openjdk=25 kubernetes-helm=3.19 \
+                && micromamba activate kvorum \
+                # Download Maven from https://maven.apache.org/download.cgi
                 """));
         assertThat(own).doesNotExist();
         assertThat(machine.run(Map.of("KVORUM_FETCH", "no"), "test").code()).isEqualTo(2);
@@ -135,8 +163,9 @@ class FetchingTest {
     void theCommandIsThatOfTheMachinesOwnPackageManagerIfThatHasEverything() throws Exception {
         machine.remove("micromamba", "mvn", "helm", "promtool");
         machine.program("apt-cache", "echo Package: $2");
-        assertThat(run("sim").said()).endsWith("\n  sudo apt-get install maven\n");
-        assertThat(run("test").said()).contains("micromamba create", "kvorum && sudo apt-get install promtool\n");
+        assertThat(run("tools", "promtool").said()).endsWith("\n  sudo apt-get install promtool\n");
+        assertThat(run("sim").said()).endsWith("\n  # Download Maven from https://maven.apache.org/download.cgi\n");
+        assertThat(run("test").said()).contains("micromamba create", "kvorum && sudo apt-get install promtool # Down");
 
         machine.program("uname", "echo Darwin");
         assertThat(run("test").said()).endsWith("\n  brew install maven helm prometheus\n");

@@ -218,7 +218,7 @@ class LauncherTest {
     void aFailedBuildShowsItsErrorsAndIsNotTakenForDone() throws Exception {
         script(directory.resolve("bin/mvn"), """
                 #!/bin/sh
-                [ "$1" != -v ] || { echo 'Apache Maven 3.9.9'; exit 0; }
+                [ "$1" != -v ] || { echo 'Apache Maven 3.10.3'; exit 0; }
                 echo '[ERROR] Ring.java:[1,2] cannot find symbol'
                 exit 1
                 """);
@@ -267,7 +267,7 @@ class LauncherTest {
         run("sim");
         assertThat(mavenCalls().getLast()).contains("-Dkvorum.lint=false");
 
-        machine.maven("3.9.9");
+        machine.maven("3.10.3");
         run("test");
         assertThat(unlinted).doesNotExist();
         assertThat(linted).exists();
@@ -320,7 +320,7 @@ class LauncherTest {
 
     /** The file is dated ahead, since a real build takes longer than a tick of the file system's clock. */
     private void mavenThatWrites(String file, String text, int code) throws IOException {
-        machine.maven("3.9.9");
+        machine.maven("3.10.3");
         Files.createDirectories(checkout.resolve(file).getParent());
         Path content = Files.writeString(directory.resolve("content"), text);
         Files.setLastModifiedTime(content, FileTime.from(Instant.now().plusSeconds(600)));
