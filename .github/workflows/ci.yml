@@ -33,6 +33,17 @@ jobs:
         with:
           go-version-file: e2e/clients/go.mod
           cache: false
+      - uses: actions/setup-python@v6
+        with:
+          python-version-file: .python-version
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 26
+      - name: Install GCC 16, with the runner's own headers and libraries
+        run: |
+          conda create -q -y -p "$HOME/gcc" --override-channels -c conda-forge gcc_impl_linux-64=16
+          printf '#!/bin/sh\nexec %s --sysroot=/ "$@"\n' "$HOME/gcc/bin/x86_64-conda-linux-gnu-gcc" |
+            sudo install /dev/stdin /usr/local/bin/gcc
       - run: .ci/run
         env:
           # The nightly run includes the long tests.

@@ -42,7 +42,14 @@ final class LoopbackFilter implements AutoCloseable {
     /** Builds the library that the nodes need in {@code LD_PRELOAD}. Without it, packets do not show their sender. */
     static Path buildLibrary(Path home) {
         Path library = home.resolve("e2e/target/own-address.so");
-        Shell.run("gcc", "-shared", "-fPIC", "-o", library.toString(), home + "/e2e/src/test/resources/own-address.c")
+        Shell.run(
+                        "gcc",
+                        "-std=gnu23",
+                        "-shared",
+                        "-fPIC",
+                        "-o",
+                        library.toString(),
+                        home + "/e2e/src/test/resources/own-address.c")
                 .mustSucceed();
         return library;
     }

@@ -19,7 +19,7 @@ final class Gcc {
             Files.copy(text, source);
         }
         Path output = directory.resolve(name);
-        Shell.of("gcc", "-O1", "-o", output.toString(), source.toString())
+        Shell.of("gcc", "-std=gnu23", "-O1", "-o", output.toString(), source.toString())
                 .arguments(options)
                 .runWithin(Duration.ofMinutes(1))
                 .mustSucceed();

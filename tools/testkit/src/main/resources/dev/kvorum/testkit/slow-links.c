@@ -123,7 +123,7 @@ int main(void) {
         long wait_us = until_next_us(delay_us);
         struct timespec timeout = {wait_us / 1000000, wait_us % 1000000 * 1000};
         struct pollfd inputs[] = {{0, POLLIN}, {kernel, POLLIN}};
-        ppoll(inputs, 2, wait_us > 0 ? &timeout : &(struct timespec) {0}, NULL);
+        ppoll(inputs, 2, wait_us > 0 ? &timeout : &(struct timespec) {0}, nullptr);
         note_arrivals();
         if (inputs[0].revents) {
             if (scanf("%ld", &delay_us) != 1) {

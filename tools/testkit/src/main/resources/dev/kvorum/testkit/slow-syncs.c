@@ -12,7 +12,7 @@ enum { STEP_US = 10000 };
 static long delay_us(void) {
     char own[sizeof DELAYS + 16], digits[24] = "";
     snprintf(own, sizeof own, "%s/%d", DELAYS, getpid());
-    int is_set = readlink(own, digits, sizeof digits - 1) > 0 || readlink(DELAYS "/all", digits, sizeof digits - 1) > 0;
+    bool is_set = readlink(own, digits, sizeof digits - 1) > 0 || readlink(DELAYS "/all", digits, sizeof digits - 1) > 0;
     return is_set ? atol(digits) : 0;
 }
 

@@ -62,9 +62,9 @@ static void serve(int listener, int command, long sync_us, long *count) {
         long wait_us = until_next_us();
         struct timespec timeout = {wait_us / 1000000, wait_us % 1000000 * 1000};
         struct pollfd inputs[] = {{0, 0}, {command, POLLIN}, {listener, arrived - answered < MAX_WAITING ? POLLIN : 0}};
-        ppoll(inputs, 3, wait_us > 0 ? &timeout : &(struct timespec) {0}, NULL);
+        ppoll(inputs, 3, wait_us > 0 ? &timeout : &(struct timespec) {0}, nullptr);
         if (inputs[0].revents || inputs[1].revents) {
-            syscall(SYS_pidfd_send_signal, command, SIGKILL, NULL, 0);
+            syscall(SYS_pidfd_send_signal, command, SIGKILL, nullptr, 0);
             return;
         }
         struct seccomp_notif call = {0};
@@ -85,7 +85,7 @@ int main(int argument_count, char **arguments) {
         errx(2, "usage: timed-syncs COUNTER MICROSECONDS COMMAND...");
     }
     int counter = open(arguments[1], O_RDWR | O_CLOEXEC);
-    long *count = mmap(NULL, sizeof *count, PROT_READ | PROT_WRITE, MAP_SHARED, counter, 0);
+    long *count = mmap(nullptr, sizeof *count, PROT_READ | PROT_WRITE, MAP_SHARED, counter, 0);
     if (count == MAP_FAILED) {
         err(1, "cannot map %s", arguments[1]);
     }

@@ -30,9 +30,9 @@ class SiteIT {
 
     @BeforeEach
     void writeASmallManual() throws IOException, InterruptedException {
-        String python = "python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))'";
+        String python = "python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 15))'";
         assumeThat(run(Map.of(), "sh", "-c", python))
-                .as("Python 3.11 or newer is installed, with venv")
+                .as("Python 3.15 or newer is installed, with venv")
                 .isZero();
         Path real = Tree.root();
         Files.createDirectories(checkout.resolve("tools"));
