@@ -331,7 +331,7 @@ class SoakE2E {
                 grown.add(measure);
             }
         }
-        return grown;
+        return Collections.unmodifiableList(grown);
     }
 
     private void note(String finding) {

@@ -97,12 +97,11 @@ final class JsonArray {
         int depth = 0;
         do {
             char c = take(json);
-            if (c == '"') {
-                restOfString(json);
-            } else if (c == '{' || c == '[') {
-                depth++;
-            } else if (c == '}' || c == ']') {
-                depth--;
+            switch (c) {
+                case '"' -> restOfString(json);
+                case '{', '[' -> depth++;
+                case '}', ']' -> depth--;
+                default -> {}
             }
         } while (depth > 0 || (json.charAt(0) != '{' && ",]}".indexOf(peek()) < 0));
         return json.toString();

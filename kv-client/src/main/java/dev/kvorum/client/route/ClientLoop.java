@@ -58,6 +58,7 @@ public final class ClientLoop {
      *
      * @param access is asked before each request and tick, and must not block
      */
+    @SuppressWarnings("deprecation") // applications may use Vert.x 5.0, which lacks the successor of addCloseHook
     public ClientLoop(
             Vertx vertx, List<Address> seeds, int openMost, Function<Context, Links> linksOn, Supplier<Access> access) {
         ContextInternal caller = ((ContextInternal) vertx.getOrCreateContext()).unwrap();

@@ -11,6 +11,9 @@ import io.vertx.core.net.NetClientOptions;
 /** The Vert.x clients that open connections under one {@link Access}. Over TLS, both verify the node's name. */
 record Dialer(Access access, NetClient resp, HttpClientAgent http) {
 
+    /** HTTP/2's own default. A paused watch buffers this much, and the default of Vert.x depends on its version. */
+    private static final int HTTP2_WINDOW_BYTES = 65_535;
+
     static Dialer of(Vertx vertx, Access access, long silenceMs) {
         int connectMs = (int) Math.max(1, Math.min(silenceMs, Integer.MAX_VALUE));
         NetClientOptions resp = new NetClientOptions().setConnectTimeout(connectMs);
@@ -18,6 +21,7 @@ record Dialer(Access access, NetClient resp, HttpClientAgent http) {
                 .setProtocolVersion(HttpVersion.HTTP_2)
                 .setHttp2ClearTextUpgrade(false)
                 .setConnectTimeout(connectMs);
+        http.getInitialSettings().setInitialWindowSize(HTTP2_WINDOW_BYTES);
         if (access.usesTls()) {
             access.applyTo(resp.setHostnameVerificationAlgorithm("HTTPS"));
             access.applyTo(http.setVerifyHost(true).setUseAlpn(true));

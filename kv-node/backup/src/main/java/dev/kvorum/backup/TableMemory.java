@@ -25,6 +25,7 @@ final class TableMemory implements LongFunction<MemorySegment>, AutoCloseable {
     }
 
     @Override
+    @SuppressWarnings("MustBeClosedChecker") // this object closes its arenas
     public MemorySegment apply(long longs) {
         if (arenas.size() == 2) {
             arenas.removeFirst().close();

@@ -348,7 +348,7 @@ public record Observed(
             var settings = new TreeMap<String, @Nullable String>();
             Map<?, ?> read = Serialization.unmarshal(json, Map.class);
             read.forEach((name, value) -> settings.put(String.valueOf(name), value == null ? null : value.toString()));
-            return settings;
+            return Collections.unmodifiableMap(settings);
         } catch (RuntimeException e) {
             // The JSON in the ConfigMap is unreadable, as after a bad edit. It is rebuilt from the nodes' reports.
             return Map.of();

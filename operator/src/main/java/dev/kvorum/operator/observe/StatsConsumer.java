@@ -10,6 +10,7 @@ import dev.kvorum.operator.autoscale.Sample;
 import dev.kvorum.operator.history.Histories;
 import dev.kvorum.operator.node.NodeAdmin.Door;
 import dev.kvorum.operator.node.RingReport;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -185,7 +186,7 @@ sealed interface StatsConsumer {
                                 new HomeBalance.Counts(answer.path("uptimeMs").asLong(), byShard));
                     }
                 });
-                return nodes;
+                return Collections.unmodifiableMap(nodes);
             } catch (NumberFormatException e) {
                 return Map.of();
             }

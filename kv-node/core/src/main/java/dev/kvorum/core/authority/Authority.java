@@ -382,14 +382,12 @@ public final class Authority implements Machine<AuthorityInput, AuthorityEffect>
     private void answered(CommandId id, long index, CommandResult answer) {
         gathered.onEnded(id).forEach(report -> answered(report, index, answer));
         Purpose own = submissions.answer(id, index, answer);
-        if (own == Purpose.REGISTRATION) {
-            registration.onAnswer(nowMs, answer, out);
-        } else if (own == Purpose.BARRIER) {
-            barrierPace.onAnswered(index);
-        } else if (own == Purpose.REBUILT) {
-            rebuiltPace.onAnswered(index);
-        } else if (own == Purpose.MOVE_PACE) {
-            sharePace.onAnswered(index);
+        switch (own) {
+            case REGISTRATION -> registration.onAnswer(nowMs, answer, out);
+            case BARRIER -> barrierPace.onAnswered(index);
+            case REBUILT -> rebuiltPace.onAnswered(index);
+            case MOVE_PACE -> sharePace.onAnswered(index);
+            case null, default -> {}
         }
     }
 

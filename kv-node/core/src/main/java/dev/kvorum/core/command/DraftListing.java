@@ -15,6 +15,7 @@ import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -121,7 +122,7 @@ final class DraftListing implements KeyListing {
                 ranges.add(readable);
             }
         }
-        return ranges;
+        return Collections.unmodifiableList(ranges);
     }
 
     private static boolean begins(byte[] name, byte[] prefix) {

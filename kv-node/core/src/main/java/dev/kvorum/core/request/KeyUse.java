@@ -5,6 +5,7 @@ import dev.kvorum.core.version.Sibling;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,7 @@ public record KeyUse(Key key, Kind kind, long revision, long lastsMs) {
                 Step step = program.steps().get(at);
                 all.addAll(of(step.key(), step.operation(), ran.steps().get(at)));
             }
-            return all;
+            return Collections.unmodifiableList(all);
         } else if (operation instanceof Operation.Call call && reply instanceof ClientReply.Answered answered) {
             return call.reportsUses()
                     ? answered.uses()

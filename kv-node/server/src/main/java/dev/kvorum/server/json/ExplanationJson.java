@@ -15,18 +15,19 @@ public final class ExplanationJson {
     }
 
     private static void value(Object value, JsonText json) {
-        if (value instanceof Map<?, ?> fields) {
-            json.beginObject();
-            fields.forEach((name, field) -> value(field, json.name(name.toString())));
-            json.endObject();
-        } else if (value instanceof List<?> elements) {
-            json.beginArray();
-            elements.forEach(element -> value(element, json));
-            json.endArray();
-        } else if (value instanceof Long number) {
-            json.value(number);
-        } else {
-            json.value(value.toString());
+        switch (value) {
+            case Map<?, ?> fields -> {
+                json.beginObject();
+                fields.forEach((name, field) -> value(field, json.name(name.toString())));
+                json.endObject();
+            }
+            case List<?> elements -> {
+                json.beginArray();
+                elements.forEach(element -> value(element, json));
+                json.endArray();
+            }
+            case Long number -> json.value(number);
+            default -> json.value(value.toString());
         }
     }
 }

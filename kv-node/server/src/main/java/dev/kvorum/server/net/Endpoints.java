@@ -26,6 +26,9 @@ public final class Endpoints {
     private static final int CONNECT_TIMEOUT_MS = 1_000;
     private static final int GOSSIP_IDLE_S = 5;
 
+    /** HTTP/2's own default. What a client sends to a paused request waits on the heap, outside the memory budget. */
+    private static final int HTTP2_WINDOW_BYTES = 65_535;
+
     private Endpoints() {}
 
     /**
@@ -40,7 +43,11 @@ public final class Endpoints {
                 .setAcceptBacklog(ACCEPT_BACKLOG)
                 .setMaxHeaderSize(headerBytes)
                 .setMaxInitialLineLength(headerBytes)
-                .setInitialSettings(new HttpServerOptions().getInitialSettings().setMaxHeaderListSize(headerBytes))
+                .setInitialSettings(new HttpServerOptions()
+                        .getInitialSettings()
+                        .setMaxHeaderListSize(headerBytes)
+                        .setInitialWindowSize(HTTP2_WINDOW_BYTES))
+                .setHttp2ConnectionWindowSize(HTTP2_WINDOW_BYTES)
                 .setHandle100ContinueAutomatically(false)
                 .setHttp2ClearTextEnabled(true)
                 // No door has WebSockets, and every request and answer would pass the handler for their compression.

@@ -20,13 +20,11 @@ final class LateConnections extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelRead(ChannelHandlerContext listening, Object accepted) {
-        // Vert.x removes a loop under this lock, so the last one cannot go before the connection has been given to it.
-        synchronized (loops) {
-            if (loops.iterator().hasNext()) {
-                listening.fireChannelRead(accepted);
-            } else {
-                ((Channel) accepted).unsafe().closeForcibly();
-            }
+        // If the last loop goes right after this check, Netty closes the connection, and logs its warning.
+        if (loops.iterator().hasNext()) {
+            listening.fireChannelRead(accepted);
+        } else {
+            ((Channel) accepted).unsafe().closeForcibly();
         }
     }
 }

@@ -13,8 +13,7 @@ import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.InternetProtocolFamily;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.vertx.core.datagram.DatagramSocketOptions;
-import io.vertx.core.net.ClientOptionsBase;
-import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.spi.transport.Transport;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -69,15 +68,15 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
     }
 
     @Override
-    public void configure(NetServerOptions options, boolean domainSocket, ServerBootstrap bootstrap) {
-        plain.configure(options, domainSocket, bootstrap);
+    public void configure(TcpConfig config, boolean domainSocket, ServerBootstrap bootstrap) {
+        plain.configure(config, domainSocket, bootstrap);
         bootstrap.handler(new LateConnections(bootstrap.config().childGroup()));
         bootstrap.childHandler(new NewConnections(bootstrap.config().childHandler()));
     }
 
     @Override
-    public void configure(ClientOptionsBase options, int connectTimeout, boolean domainSocket, Bootstrap bootstrap) {
-        plain.configure(options, connectTimeout, domainSocket, bootstrap);
+    public void configure(TcpConfig config, boolean domainSocket, Bootstrap bootstrap) {
+        plain.configure(config, domainSocket, bootstrap);
     }
 
     @Override
@@ -93,15 +92,15 @@ public final class Sockets implements Transport, io.vertx.core.transport.Transpo
     }
 
     @Override
-    public DatagramChannel datagramChannel() {
-        return plain.datagramChannel();
+    public ChannelFactory<? extends DatagramChannel> datagramChannelFactory() {
+        return plain.datagramChannelFactory();
     }
 
     @Override
     @SuppressWarnings("deprecation") // Vert.x's interface dictates this signature
     public DatagramChannel datagramChannel(InternetProtocolFamily family) {
         // Vert.x asks for IPv4, to which NIO would keep. Without a family, the socket serves all that the host has.
-        return plain.datagramChannel();
+        return datagramChannelFactory().newChannel();
     }
 
     @Override

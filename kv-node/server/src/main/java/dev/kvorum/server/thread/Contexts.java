@@ -6,8 +6,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -34,13 +34,9 @@ public record Contexts(List<Context> data, Context control, Sockets sockets) {
         return new Contexts(data, next(vertx), sockets);
     }
 
-    /**
-     * Creates a context on the next of Vert.x's event loops. It asks from a new thread, because Vert.x makes a new
-     * context only for a thread that it has not seen before.
-     */
+    /** Takes Vert.x's event loops in turn. The public {@code getOrCreateContext} may give two callers the same loop. */
     private static Context next(Vertx vertx) {
-        return CompletableFuture.supplyAsync(vertx::getOrCreateContext, Thread.ofPlatform()::start)
-                .join();
+        return ((VertxInternal) vertx).createEventLoopContext();
     }
 
     /** Runs a task on a context, from any thread; completes when the task's future does. */

@@ -32,7 +32,6 @@ public final class ContentTypes {
             throw Refused.badRequest(
                     "Content-Type must be one header of 1 to " + Limits.MAX_CONTENT_TYPE_CHARACTERS + " characters");
         }
-        // Vert.x checks the values of incoming headers only on HTTP/1.1.
         if (!fitsHeader(type)) {
             throw Refused.badRequest("Content-Type holds a control character; send a type such as text/plain");
         }

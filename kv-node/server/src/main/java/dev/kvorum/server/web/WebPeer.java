@@ -16,10 +16,12 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.net.impl.ShutdownEvent;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,12 +54,19 @@ final class WebPeer extends ChannelDuplexHandler {
     private boolean ended;
     private boolean inputEnded;
     private boolean isClosing;
+    private boolean isStopping;
     private long halfSinceMs;
     private long activeAtMs = nowMs();
     private @Nullable HttpServerResponse latest;
 
     /** A request whose headers are complete. */
-    private record Begun(HttpServerRequest request, long atMs) {}
+    private record Begun(HttpServerRequest request, long atMs) {
+
+        /** A stream of HTTP/2 that the client has reset is closed, but never ends. */
+        boolean isOver() {
+            return request.isEnded() || request.response().closed();
+        }
+    }
 
     private WebPeer(Channel channel, Place place, WebMemory memory, Visitors visitors) {
         this.delay = new LoginDelay(channel);
@@ -145,14 +154,29 @@ final class WebPeer extends ChannelDuplexHandler {
         if (event instanceof ChannelInputShutdownEvent) {
             inputEnded = true;
             closeWhenAnswered();
+        } else if (event instanceof ShutdownEvent stop) {
+            isStopping = true;
+            var _ = channel.eventLoop()
+                    .schedule(() -> drop(channel), stop.timeout().toMillis(), TimeUnit.MILLISECONDS);
         }
         told.fireUserEventTriggered(event);
     }
 
+    /** While the server stops, Vert.x closes a connection without waiting until the socket has taken its answers. */
+    @Override
+    public void close(ChannelHandlerContext closing, ChannelPromise promise) {
+        if (isStopping) {
+            closing.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(_ -> {
+                var _ = closing.close(promise);
+            });
+        } else {
+            var _ = closing.close(promise);
+        }
+    }
+
     /**
-     * Closes a broken socket, such as one that the client has reset, and lets Vert.x see only the closing. Vert.x 5.0
-     * would report the error to a pipelined request that has no response yet, throw a {@code NullPointerException}, and
-     * leave the connection open.
+     * Closes a broken socket, such as one that the client has reset, and lets Vert.x see only the closing. Vert.x
+     * would first try to send the pending answers.
      */
     @Override
     public void exceptionCaught(ChannelHandlerContext broken, Throwable cause) {
@@ -205,7 +229,7 @@ final class WebPeer extends ChannelDuplexHandler {
     void requestBegins(HttpServerRequest request) {
         halfSinceMs = 0;
         memory.endHead();
-        begun.removeIf(before -> before.request().isEnded());
+        begun.removeIf(Begun::isOver);
         begun.add(new Begun(request, nowMs()));
         latest = request.response();
         renewal.onRequest(request);
@@ -220,7 +244,7 @@ final class WebPeer extends ChannelDuplexHandler {
 
     boolean isHalfFor(long ms) {
         long nowMs = nowMs();
-        begun.removeIf(before -> before.request().isEnded());
+        begun.removeIf(Begun::isOver);
         boolean body =
                 begun.stream().anyMatch(request -> nowMs - Math.max(request.atMs(), memory.bodyMovedAtMs()) > ms);
         return body || (halfSinceMs != 0 && nowMs - halfSinceMs > ms);

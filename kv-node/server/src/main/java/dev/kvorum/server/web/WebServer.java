@@ -146,7 +146,7 @@ public final class WebServer {
             var _ = channel.close();
             return;
         }
-        ContinueFirst.on(channel);
+        UpgradeOffers.on(channel);
         boolean fits = peers.size() < config.now().connections() && budget.takesConnections();
         peers.add(WebPeer.on(channel, fits ? Place.HELD : Place.REFUSED, memory, door.visitors()));
         KeepAlive.enable(channel, config.now().tcpKeepAliveSeconds());

@@ -19,12 +19,15 @@ class ContentTypesIT extends HttpTalk {
     private static final String KEYS = "/v1/buckets/default/keys/";
     private static final List<String> UNFIT = List.of("a\u0001b", "a\r\nSet-Cookie: b", "a\r\n b", "a\0", "a\u007f");
 
+    /** The frame RST_STREAM for the first stream, with PROTOCOL_ERROR. */
+    private static final String RESET = "\0\0\4\3\0\0\0\0\1\0\0\0\1";
+
     @Test
     void controlCharactersAreRefusedOverHttp2() {
         for (String type : UNFIT) {
             try (RawSocket socket = new RawSocket(port)) {
-                assertThat(socket.send(putOverHttp2(type)).readThrough("\"not_applied\"}"))
-                        .contains("\"status\":400", "Content-Type holds a control character");
+                assertThat(socket.send(beginPutOverHttp2(type, false)).readThrough(RESET))
+                        .endsWith(RESET);
             }
         }
         assertThat(get(KEYS + "k").statusCode()).isEqualTo(404);
@@ -61,21 +64,5 @@ class ContentTypesIT extends HttpTalk {
     private void store(String key, String type) {
         var put = new Operation.Put(Kind.BYTES, type, "v".getBytes(UTF_8), Expiry.NEVER, Condition.NONE);
         fixture.run(() -> fixture.requests.putConcurrently(new Key(0, key.getBytes(UTF_8)), put));
-    }
-
-    /** The preface, empty settings, and one request without a body. Client libraries refuse to send these types. */
-    private static String putOverHttp2(String type) {
-        String headers = field(":method", "PUT")
-                + field(":scheme", "http")
-                + field(":authority", "x")
-                + field(":path", KEYS + "k")
-                + field("content-type", type);
-        return "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0" + "\0\0" + (char) headers.length()
-                + "\1\5\0\0\0\1" + headers;
-    }
-
-    /** A literal header field of HPACK. */
-    private static String field(String name, String value) {
-        return "\0" + (char) name.length() + name + (char) value.length() + value;
     }
 }

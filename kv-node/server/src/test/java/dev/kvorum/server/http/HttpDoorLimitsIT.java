@@ -78,6 +78,30 @@ class HttpDoorLimitsIT extends HttpTalk {
     }
 
     @Test
+    void anUploadThatItsClientCancelsDoesNotEndTheConnection() {
+        int quick = opened(Map.of("KVORUM_HALF_REQUEST_TIMEOUT_MS", "500"));
+        String ping = "\0\0\b\6\0\0\0\0\0pingpong";
+        String cancel = "\0\0\4\3\0\0\0\0\1\0\0\0\b";
+        try (RawSocket socket = new RawSocket(quick)) {
+            socket.send(beginPutOverHttp2("text/plain", true) + cancel + ping).readThrough("pingpong");
+            socket.send(ping).readThrough("pingpong");
+            assertThat(socket.isSilentFor(1_200)).isTrue();
+        }
+    }
+
+    @Test
+    void aClientOfHttp2MaySendOnlyALittleAhead() {
+        String ping = "\0\0\b\6\0\0\0\0\0pingpong";
+        String streamWindow = "\0\4\0";
+        String windowUpdate = "\0\0\4\b\0\0\0\0\0";
+        try (RawSocket socket = new RawSocket(port)) {
+            assertThat(socket.send(beginPutOverHttp2("text/plain", true) + ping).readThrough("pingpong"))
+                    .endsWith("pingpong")
+                    .doesNotContain(windowUpdate, streamWindow + "\20");
+        }
+    }
+
+    @Test
     void bytesThatTrickleInBuyNoMoreTime() throws Exception {
         int quick = opened(Map.of("KVORUM_HALF_REQUEST_TIMEOUT_MS", "400"));
         try (RawSocket socket = new RawSocket(quick)) {

@@ -138,4 +138,12 @@ class HttpRulesIT extends HttpTalk {
             assertThat(get("/api/v1/getValue?key=p").body()).isEqualTo("{\"key\":\"p\",\"value\":[1,\"é\"]}");
         }
     }
+
+    @Test
+    void anIncompleteOfferOfAnUpgradeIsIgnored() {
+        try (RawSocket socket = new RawSocket(port)) {
+            socket.send("GET " + KEYS + "k HTTP/1.1\r\nHost: x\r\nConnection: Upgrade\r\nUpgrade: h2c\r\n\r\n");
+            assertThat(socket.readThrough("\r\n")).startsWith("HTTP/1.1 404 ");
+        }
+    }
 }

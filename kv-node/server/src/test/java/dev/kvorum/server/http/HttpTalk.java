@@ -46,4 +46,20 @@ class HttpTalk {
     static String header(HttpResponse<?> answer, String name) {
         return answer.headers().firstValue(name).orElse("");
     }
+
+    /** The preface, empty settings, and the headers of a request, which are not checked as a library would. */
+    static String beginPutOverHttp2(String type, boolean hasBody) {
+        String headers = field(":method", "PUT")
+                + field(":scheme", "http")
+                + field(":authority", "x")
+                + field(":path", "/v1/buckets/default/keys/k")
+                + field("content-type", type);
+        return "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0" + "\0\0" + (char) headers.length()
+                + (hasBody ? "\1\4" : "\1\5") + "\0\0\0\1" + headers;
+    }
+
+    /** A literal header field of HPACK. */
+    private static String field(String name, String value) {
+        return "\0" + (char) name.length() + name + (char) value.length() + value;
+    }
 }

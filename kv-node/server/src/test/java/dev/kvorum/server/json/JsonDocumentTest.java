@@ -32,7 +32,7 @@ class JsonDocumentTest {
     void whatIsNoDocumentIsRefusedWithItsPlace() {
         assertRefused("", "the body is empty");
         assertRefused("[1]", "the body is not a JSON object");
-        assertRefused("{\"a\":1} x", "the body is not valid JSON at line 1, column 10");
+        assertRefused("{\"a\":1} x", "the body is not valid JSON at line 1, column 9");
         assertRefused("{\"a\":1}{}", "the body goes on after the end of its JSON value");
         assertRefused("{\"a\":1,\"a\":2}", "Duplicate field 'a'");
         assertRefused("{\"a\":", "the body is not valid JSON at line 1, column 6");

@@ -8,7 +8,7 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.vertx.core.net.NetServerOptions;
+import io.vertx.core.net.TcpConfig;
 import io.vertx.core.net.impl.VertxEventLoopGroup;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -35,15 +35,12 @@ class LateConnectionsIT {
 
     /** A server as Vert.x leaves it for a moment while it closes: it still listens, but has no event loop. */
     private int portWithoutLoops(EventLoopGroup acceptor) {
-        VertxEventLoopGroup loops = new VertxEventLoopGroup();
-        loops.addWorker(acceptor.next());
         ServerBootstrap server = new ServerBootstrap()
-                .group(acceptor, loops)
+                .group(acceptor, new VertxEventLoopGroup())
                 .channelFactory(sockets.serverChannelFactory(false))
                 .childHandler(new ChannelInboundHandlerAdapter());
-        sockets.configure(new NetServerOptions(), false, server);
+        sockets.configure(new TcpConfig(), false, server);
         var bound = server.bind("127.0.0.1", 0).syncUninterruptibly();
-        loops.removeWorker(acceptor.next());
         return ((InetSocketAddress) bound.channel().localAddress()).getPort();
     }
 }

@@ -115,6 +115,20 @@ class RespDoorLimitsIT {
         }
     }
 
+    @Test
+    void aDoorThatClosesLetsASlowReaderReadItsReply() {
+        RespDoor door = door(Map.of("KVORUM_OUTPUT_BUFFER_BYTES", "33554432"));
+        String value = "v".repeat(10_000);
+        try (RawSocket socket = new RawSocket(fixture.listen(door))) {
+            assertThat(socket.send("SET k " + value + "\r\n").read(5)).isEqualTo("+OK\r\n");
+            socket.send("MGET" + " k".repeat(1_000) + "\r\n").readThrough("*1000\r\n");
+            fixture.run(() -> door.close(60_000, 0));
+            socket.endSending();
+            fixture.on(() -> fixture.vertx.timer(200));
+            assertThat(socket.readAll().length()).isEqualTo(1_000 * ("$10000\r\n" + value + "\r\n").length());
+        }
+    }
+
     private RawSocket opened(Map<String, String> variables) {
         return new RawSocket(fixture.listen(door(variables)));
     }

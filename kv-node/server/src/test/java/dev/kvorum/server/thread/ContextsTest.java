@@ -34,6 +34,25 @@ class ContextsTest {
                 .doesNotHaveDuplicates();
     }
 
+    /** Vert.x derives the event loop of a plain caller from the id of its thread. */
+    @Test
+    void threadsThatAreCreatedMeanwhileDoNotMakeContextsShareOne() {
+        Thread others = Thread.ofPlatform().start(() -> {
+            while (!Thread.interrupted()) {
+                var _ = Thread.ofPlatform().unstarted(() -> {});
+            }
+        });
+        try {
+            for (int round = 0; round < 50; round++) {
+                assertThat(Contexts.create(vertx, sockets, 3).data().stream()
+                                .map(context -> on(context, Thread::currentThread)))
+                        .doesNotHaveDuplicates();
+            }
+        } finally {
+            others.interrupt();
+        }
+    }
+
     @Test
     void tasksThatWaitForALoopAreCounted() {
         int pending = on(contexts.control(), () -> {

@@ -361,12 +361,12 @@ public final class Loop implements LaneLoop.Shell {
     }
 
     private void onTrace(Event event, int shard) {
-        if (event == Event.TOOK_OVER) {
-            homeSinceUs[shard] = world.schedule().nowUs();
-        } else if (event == Event.ACTOR_RENEWED) {
-            becomeHomeAnew(lanes.of(shard));
-        } else if (event == Event.WRITE_STAGED) {
-            node.disk().notes.onStaged(shard, known.ring().entry(shard).epoch());
+        switch (event) {
+            case TOOK_OVER -> homeSinceUs[shard] = world.schedule().nowUs();
+            case ACTOR_RENEWED -> becomeHomeAnew(lanes.of(shard));
+            case WRITE_STAGED ->
+                node.disk().notes.onStaged(shard, known.ring().entry(shard).epoch());
+            default -> {}
         }
         world.record(event);
         world.tell(node, () -> event + " shard " + shard);

@@ -96,6 +96,7 @@ public final class CommitFile implements AutoCloseable {
      * @param start the last batch, and the ids of the current kernel boot and file system mount. From these a later
      *     open learns whether the page cache, with its unsynced writes, was lost
      */
+    @SuppressWarnings("MustBeClosedChecker") // the returned object closes the arena
     public static CommitFile open(Path file, Identity owner, CommitMark start) throws IOException {
         CommitMark synced = start.heldBy(start.cache().holding(PageCache.NOTHING));
         replace(file, owner, synced);

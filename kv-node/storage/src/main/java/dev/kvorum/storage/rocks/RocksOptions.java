@@ -161,6 +161,8 @@ public final class RocksOptions implements AutoCloseable {
 
     private BlockBasedTableConfig table() {
         return new BlockBasedTableConfig()
+                // Fixed, so that the last release can still open a volume after an update of RocksDB.
+                .setFormatVersion(7)
                 .setBlockCache(blockCache)
                 .setFilterPolicy(bloom)
                 .setBlockSize(BLOCK_BYTES)

@@ -5,7 +5,6 @@ import dev.kvorum.core.version.Renewal;
 import dev.kvorum.storage.commit.Family;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -50,11 +49,6 @@ public final class RocksStore implements AutoCloseable {
 
     /** Bounds the time for which {@link #isEmpty} holds up the committer, to some tens of milliseconds. */
     private static final int MAX_SKIPPED_KEYS = 200_000;
-
-    /** After these times, the {@link FlushWatchdog} first looks whether the call is stuck. */
-    private static final Duration USUAL_FLUSH = Duration.ofMillis(100);
-
-    private static final Duration USUAL_COMPACTION = Duration.ofSeconds(3);
 
     final Heads heads = new Heads();
 
@@ -447,27 +441,24 @@ public final class RocksStore implements AutoCloseable {
     }
 
     private void flush(List<ColumnFamilyHandle> chosen) throws RocksDBException {
-        try (FlushOptions waiting = new FlushOptions();
-                var _ = FlushWatchdog.start(database, family(Family.DATA), USUAL_FLUSH)) {
+        try (FlushOptions waiting = new FlushOptions()) {
             database.flush(waiting.setWaitForFlush(true).setAllowWriteStall(true), chosen);
         }
     }
 
     public void compact(SlotRange slots) throws RocksDBException {
-        try (var _ = FlushWatchdog.start(database, family(Family.DATA), USUAL_COMPACTION)) {
-            database.compactRange(
-                    family(Family.DATA),
-                    StoredKey.firstOf(slots.first()),
-                    StoredKey.firstOf(slots.end()),
-                    manualCompactions);
-        }
+        database.compactRange(
+                family(Family.DATA),
+                StoredKey.firstOf(slots.first()),
+                StoredKey.firstOf(slots.end()),
+                manualCompactions);
     }
 
     /**
      * Moves table files of objects into the database. Nothing may be written meanwhile.
      *
-     * <p>Memtables that overlap the files must be flushed first. That is not left to RocksDB, which would lock out the
-     * {@link FlushWatchdog} while it waits.
+     * <p>Memtables that overlap the files must be flushed first. That is not left to RocksDB, which would block all
+     * writes while it waits.
      */
     public void ingest(List<String> files) throws RocksDBException {
         ColumnFamilyHandle data = family(Family.DATA);

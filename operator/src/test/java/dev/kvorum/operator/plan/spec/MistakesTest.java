@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -139,7 +140,7 @@ class MistakesTest {
         }
         var fields = new TreeMap<String, JsonNode>();
         schema.path("properties").forEachEntry((name, inner) -> fields.putAll(fields(path + "." + name, inner)));
-        return fields;
+        return Collections.unmodifiableMap(fields);
     }
 
     private static Stream<String> named(String path, JsonNode value) {

@@ -22,14 +22,14 @@ final class Sources {
         nodes.retainAll(seen.alive());
         NodeId home = seen.homes().apply(range);
         if (!nodes.remove(home)) {
-            return nodes;
+            return Collections.unmodifiableList(nodes);
         }
         // Only the shard's leader knows where a transaction ends.
         if (state.buckets().stream().anyMatch(BucketSettings::isLed)) {
             return List.of(home);
         }
         spread(nodes, range).add(home);
-        return nodes;
+        return Collections.unmodifiableList(nodes);
     }
 
     private static List<NodeId> spread(List<NodeId> nodes, int range) {

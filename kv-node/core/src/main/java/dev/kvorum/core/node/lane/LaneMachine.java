@@ -192,12 +192,11 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     /** Loads the stored notes of the kinds {@link Note#RESTORED}. Must be called before the first {@link #step}. */
     public void restore(List<Note> notes) {
         for (Note note : notes) {
-            if (note.name()[0] == Note.STRAY) {
-                strays.restore(note);
-            } else if (note.name()[0] == Note.OPEN) {
-                repair.staging().restore(note);
-            } else if (note.name()[0] == Note.HORIZON) {
-                here.horizons.restore(note);
+            switch (note.name()[0]) {
+                case Note.STRAY -> strays.restore(note);
+                case Note.OPEN -> repair.staging().restore(note);
+                case Note.HORIZON -> here.horizons.restore(note);
+                default -> {}
             }
         }
         leaders.restore(

@@ -21,6 +21,7 @@ import dev.kvorum.core.ring.change.Loss;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.step.Machine;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -254,7 +255,7 @@ public final class ClusterScan implements Machine<ScanInput, ScanEffect> {
             shards.add(SlotRange.of(ring, ring.shardOf(slot)));
             slot = shards.getLast().end();
         }
-        return shards;
+        return Collections.unmodifiableList(shards);
     }
 
     private void ask(long nowMs, ScanReply page, ScanPosition from, SlotRange slots, Consumer<? super ScanEffect> out) {

@@ -12,6 +12,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The commands that run and load scripts, as the home runs them. */
@@ -88,7 +89,7 @@ final class ScriptCommands {
         }
         flags.forEach(flag -> require(
                 flag.isEmpty() || ScriptEngine.FLAGS.contains(flag), "Unexpected flag in script shebang: " + flag));
-        return flags;
+        return Collections.unmodifiableList(flags);
     }
 
     static boolean hasShebang(byte[] text) {

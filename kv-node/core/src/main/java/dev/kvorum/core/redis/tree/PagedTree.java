@@ -8,6 +8,7 @@ import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -99,7 +100,7 @@ public final class PagedTree implements Tree {
                     ids.add(page.link(at).id());
                 }
             }
-            return ids;
+            return Collections.unmodifiableList(ids);
         } catch (CommandError _) {
             return List.of();
         }

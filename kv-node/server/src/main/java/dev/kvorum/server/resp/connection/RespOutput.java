@@ -275,7 +275,11 @@ final class RespOutput implements Output {
 
     @Override
     public void close() {
-        socket.close();
+        // The socket's own close() would only call its shutdown handler. And while the node stops, closing the channel
+        // does not wait for the pending replies.
+        socket.writeMessage(Unpooled.EMPTY_BUFFER).onComplete(_ -> {
+            var _ = channel.close();
+        });
     }
 
     @Override

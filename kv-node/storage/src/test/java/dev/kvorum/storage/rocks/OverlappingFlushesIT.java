@@ -10,25 +10,27 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.EnvOptions;
 import org.rocksdb.FileOperationInfo;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileWriter;
 
-/** Tests the calls that wait for a flush, when an automatic flush has just begun and no write follows. */
-class FlushWatchdogIT {
+/**
+ * Tests the calls that wait for a flush, when an automatic flush has just begun and no write follows. With merged
+ * memtables, RocksDB 11.8 dropped such a request, and the caller waited for ever.
+ */
+class OverlappingFlushesIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final Duration POLL = Duration.ofMillis(1);
@@ -36,7 +38,7 @@ class FlushWatchdogIT {
 
     private final Path directory;
 
-    FlushWatchdogIT(@TempDir Path directory) {
+    OverlappingFlushesIT(@TempDir Path directory) {
         this.directory = directory;
     }
 
@@ -59,65 +61,39 @@ class FlushWatchdogIT {
     }
 
     @Test
-    void aCallFailsIfTheRepeatedRequestCannotBeginALog() throws Exception {
-        behindAutomaticFlush(FlushWatchdogIT::flushUnwatched, (store, result) -> {
-            write(store);
-            blockNewLogs();
-            assertFailsOnceWatched(store, result);
-        });
-    }
-
-    @Test
-    void aCallFailsIfAWriteCouldNotBeginALogMeanwhile() throws Exception {
-        behindAutomaticFlush(FlushWatchdogIT::flushUnwatched, (store, result) -> {
-            Pause.until(
-                    "the automatic flush has ended", LIMIT, POLL, () -> property(store, "num-running-flushes") == 0);
-            List<Path> blocked = blockNewLogs();
-            assertThatThrownBy(() -> {
-                        while (!result.isDone()) {
-                            write(store);
-                        }
-                    })
-                    .hasMessageContaining(".log");
-            for (Path log : blocked) {
-                Files.deleteIfExists(log);
-            }
-            assertFailsOnceWatched(store, result);
-        });
+    void aFlushEndsIfAWriteCouldNotBeginALogMeanwhile() throws Exception {
+        behindAutomaticFlush(
+                RocksStore::flush,
+                store -> {
+                    blockNewLogs();
+                    assertThatThrownBy(() -> {
+                                for (int written = 0; written < 10_000; written++) {
+                                    write(store);
+                                }
+                            })
+                            .hasMessageContaining(".log");
+                },
+                result -> assertThat(result)
+                        .failsWithin(LIMIT)
+                        .withThrowableOfType(ExecutionException.class)
+                        .havingCause()
+                        .isInstanceOf(RocksDBException.class)
+                        .withMessageContaining(".log"));
     }
 
     private interface Call {
-        void on(RocksStore store) throws RocksDBException;
-    }
-
-    /** Runs once the call's request is dropped. The result is the number of memtables that the call left unflushed. */
-    private interface Sequel {
-        void with(RocksStore store, Future<Long> result) throws Exception;
+        void on(RocksStore store) throws RocksDBException, IOException;
     }
 
     private void assertEndsBehindAutomaticFlush(Call call) throws Exception {
         behindAutomaticFlush(
-                call, (_, result) -> assertThat(result).succeedsWithin(LIMIT).isEqualTo(0L));
+                call,
+                _ -> {},
+                result -> assertThat(result).succeedsWithin(LIMIT).isEqualTo(0L));
     }
 
-    private static void flushUnwatched(RocksStore store) throws RocksDBException {
-        try (FlushOptions options = new FlushOptions()) {
-            store.database().flush(options.setAllowWriteStall(true), store.family(Family.DATA));
-        }
-    }
-
-    private static void assertFailsOnceWatched(RocksStore store, Future<Long> result) {
-        try (var _ = FlushWatchdog.start(store.database(), store.family(Family.DATA), POLL)) {
-            assertThat(result)
-                    .failsWithin(LIMIT)
-                    .withThrowableOfType(ExecutionException.class)
-                    .havingCause()
-                    .isInstanceOf(RocksDBException.class)
-                    .withMessageContaining(".log");
-        }
-    }
-
-    private void behindAutomaticFlush(Call call, Sequel sequel) throws Exception {
+    /** The result is the number of memtables that the call left unflushed. */
+    private void behindAutomaticFlush(Call call, Call meanwhile, Consumer<Future<Long>> check) throws Exception {
         var options = new RocksOptions(StorageConfig.Memory.DEFAULT, LogReplay.VERIFIED, FileSizes.LARGEST);
         try (SlowSync sync = new SlowSync()) {
             options.database().setListeners(List.of(sync));
@@ -140,8 +116,9 @@ class FlushWatchdogIT {
                             () -> property(store, "num-immutable-mem-table") > waiting);
                     // The count rises just before the request. A write waits until the request is made.
                     store.database().put(store.family(Family.META), KEY, KEY);
+                    meanwhile.on(store);
                     sync.released.complete(null);
-                    sequel.with(store, result);
+                    check.accept(result);
                 } finally {
                     sync.released.complete(null);
                     store.database().cancelAllBackgroundWork(false);
@@ -156,15 +133,13 @@ class FlushWatchdogIT {
     }
 
     /** Takes the names of the next logs, so that creating one fails as on a full disk. */
-    private List<Path> blockNewLogs() throws IOException {
-        List<Path> blocked = new ArrayList<>();
+    private void blockNewLogs() throws IOException {
         for (int number = 1; number < 100; number++) {
             Path log = directory.resolve("store").resolve("%06d.log".formatted(number));
             if (!Files.exists(log)) {
-                blocked.add(Files.createDirectory(log));
+                Files.createDirectory(log);
             }
         }
-        return blocked;
     }
 
     private static long property(RocksStore store, String name) {

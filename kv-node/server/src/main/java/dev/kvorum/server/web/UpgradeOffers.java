@@ -10,10 +10,15 @@ import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpRequest;
 
 /**
- * Ignores the offer to upgrade to HTTP/2 in a request that also expects "100 Continue", as a server may. Otherwise
- * Vert.x would answer the upgrade first, which RFC 9110 (section 7.8) forbids and Java's own HTTP client cannot handle.
+ * Ignores the offers to upgrade to HTTP/2 that Vert.x mishandles, as a server may.
+ *
+ * <ul>
+ *   <li>If the request also expects "100 Continue", Vert.x would answer the upgrade first, which RFC 9110 (section 7.8)
+ *       forbids and Java's own HTTP client cannot handle.
+ *   <li>If the request is not the first of its connection, or the offer is incomplete, Vert.x would refuse it.
+ * </ul>
  */
-final class ContinueFirst extends ChannelInboundHandlerAdapter {
+final class UpgradeOffers extends ChannelInboundHandlerAdapter {
 
     /** The name of the handler in Vert.x's pipeline that carries out upgrades to HTTP/2. */
     private static final String UPGRADES = "h2c";
@@ -26,11 +31,11 @@ final class ContinueFirst extends ChannelInboundHandlerAdapter {
 
     private int handedOver;
 
-    private ContinueFirst() {}
+    private UpgradeOffers() {}
 
     /** Adds this handler to a connection that has just been accepted. */
     static void on(Channel channel) {
-        channel.pipeline().addFirst("continue-first", new ContinueFirst());
+        channel.pipeline().addFirst("upgrade-offers", new UpgradeOffers());
     }
 
     /**
@@ -55,22 +60,32 @@ final class ContinueFirst extends ChannelInboundHandlerAdapter {
         read.fireChannelRead(bytes);
     }
 
-    /**
-     * Removes the {@code Upgrade} header from the first request of a connection if that request also has an {@code
-     * Expect} header. Later requests cannot change the protocol, so this handler then removes itself.
-     */
+    /** Removes the {@code Upgrade} headers, or itself if the first request makes an offer that Vert.x can accept. */
     private static final class Offers extends ChannelInboundHandlerAdapter {
+
+        private static final String SETTINGS = "HTTP2-Settings";
+
+        private boolean isFirst = true;
 
         @Override
         public void channelRead(ChannelHandlerContext read, Object message) {
             if (message instanceof HttpRequest request) {
                 HttpHeaders headers = request.headers();
-                if (headers.contains(HttpHeaderNames.EXPECT)) {
+                if (isFirst && isComplete(headers) && !headers.contains(HttpHeaderNames.EXPECT)) {
+                    read.pipeline().remove(this);
+                } else {
                     headers.remove(HttpHeaderNames.UPGRADE);
                 }
-                read.pipeline().remove(this);
+                isFirst = false;
             }
             read.fireChannelRead(message);
+        }
+
+        private static boolean isComplete(HttpHeaders headers) {
+            return headers.contains(HttpHeaderNames.UPGRADE, "h2c", true)
+                    && headers.contains(SETTINGS)
+                    && headers.containsValue(HttpHeaderNames.CONNECTION, "Upgrade", true)
+                    && headers.containsValue(HttpHeaderNames.CONNECTION, SETTINGS, true);
         }
     }
 }
