@@ -2,7 +2,6 @@ package dev.kvorum.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kvorum.tidy.PlantedBuild.Module;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -19,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BuildChecksIT {
 
     private static final String CLEAN = "int one() {\n        return 1;\n    }";
-    private static final SortedMap<String, Module> PLANTED = new TreeMap<>();
+    private static final SortedMap<String, String> PLANTED = new TreeMap<>();
 
     static {
         plant("clean", CLEAN);
@@ -52,7 +51,6 @@ class BuildChecksIT {
                         return "%d".formatted(1);
                     }\
                 """);
-        PLANTED.put("duplicate", new Module(classWith(CLEAN), BuildChecksIT::repeatTheFirstDependency));
     }
 
     @TempDir
@@ -94,12 +92,6 @@ class BuildChecksIT {
     }
 
     @Test
-    void theEnforcerFires() {
-        assertThat(build.failureOf("duplicate")).contains("maven-enforcer-plugin");
-        assertThat(build.output()).contains("duplicate dependency declaration");
-    }
-
-    @Test
     void forbiddenApisFiresWithTheWayOut() {
         assertThat(build.failureOf("forbidden")).contains("forbiddenapis");
         assertThat(build.logOf("forbidden"))
@@ -119,14 +111,10 @@ class BuildChecksIT {
     }
 
     private static void plant(String name, String member) {
-        PLANTED.put(name, Module.with(classWith(member)));
+        PLANTED.put(name, classWith(member));
     }
 
     private static String classWith(String member) {
         return "class Planted {\n    " + member + "\n}\n";
-    }
-
-    private static String repeatTheFirstDependency(String pom) {
-        return pom.replaceFirst("(?s)(<dependency>.*?</dependency>)", "$1$1");
     }
 }

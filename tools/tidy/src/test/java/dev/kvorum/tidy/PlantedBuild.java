@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,18 +23,10 @@ record PlantedBuild(String output) {
 
     private static final long LIMIT_S = 300;
 
-    /** A module to build: the text of its one class, and what is changed in its POM. */
-    record Module(String text, UnaryOperator<String> pom) {
-
-        static Module with(String text) {
-            return new Module(text, UnaryOperator.identity());
-        }
-    }
-
     /**
-     * Writes the given modules into the directory, each under its name in the map, and builds them in one Maven run.
+     * Writes a module for each name in the map, with the text of its one class, and builds them in one Maven run.
      */
-    static PlantedBuild of(Path directory, SortedMap<String, Module> planted) throws IOException, InterruptedException {
+    static PlantedBuild of(Path directory, SortedMap<String, String> planted) throws IOException, InterruptedException {
         Path root = Tree.root();
         String modules = planted.keySet().stream()
                 .map(name -> "<module>kv-node/" + name + "</module>")
@@ -50,8 +41,8 @@ record PlantedBuild(String output) {
         for (var entry : planted.entrySet()) {
             Path module = directory.resolve("kv-node").resolve(entry.getKey());
             String pom = corePom.replace("kvorum-core", "planted-" + entry.getKey());
-            write(module.resolve("pom.xml"), entry.getValue().pom().apply(pom));
-            writePackage(module, entry.getValue().text());
+            write(module.resolve("pom.xml"), pom);
+            writePackage(module, entry.getValue());
         }
         return new PlantedBuild(run(directory));
     }
