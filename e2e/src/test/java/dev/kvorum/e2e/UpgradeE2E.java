@@ -43,8 +43,12 @@ class UpgradeE2E {
     private static final String CLUSTER = "aged";
     private static final String ITS_OWN = "kvorum.dev/cluster=" + CLUSTER;
 
-    /** Under load, each of the three zones may warm up for a minute. */
-    private static final Duration LIMIT = Duration.ofMinutes(NODES + 3);
+    /**
+     * Nodes restart one at a time, and each may warm up for a minute. Stopping and starting take longer in the large
+     * cluster, which saturates two cores.
+     */
+    private static final Duration LIMIT =
+            Duration.ofSeconds(60 + (IS_LARGE ? 90 : 60)).multipliedBy(NODES);
 
     private final Ground ground = Grounds.empty();
     private final Release head = Release.at(ground.home());
