@@ -8,11 +8,17 @@ import java.util.Map;
 /** Runs kubectl against one Kubernetes cluster. */
 record Kubectl(Path kubeconfig) {
 
-    /** It must not cut short a {@code kubectl wait} for a rolling restart under load. */
     private static final Duration LIMIT = Duration.ofMinutes(6);
 
+    /** A {@code kubectl wait} is not cut short before its own timeout. */
     Shell.Result run(String... arguments) {
-        return command(arguments).runWithin(LIMIT);
+        Duration limit = LIMIT;
+        for (String argument : arguments) {
+            if (argument.matches("--timeout=\\d+s")) {
+                limit = LIMIT.plusSeconds(Long.parseLong(argument.replaceAll("\\D", "")));
+            }
+        }
+        return command(arguments).runWithin(limit);
     }
 
     Map<String, String> environment() {
