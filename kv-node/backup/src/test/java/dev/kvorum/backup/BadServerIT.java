@@ -126,6 +126,20 @@ class BadServerIT {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"507, XMinioStorageFull, STORE_FULL", "404, NoSuchBucket, STORE_MISSING", "200, '', STORE_UNAVAILABLE"})
+    void aLargeUploadThatIsCutOffGetsTheCauseOfASmallOne(int status, String word, Code code) {
+        // The server says "100 Continue" by itself, and closes a connection whose large body is left unread.
+        server.createContext("/", HttpExchange::close);
+        server.createContext(
+                "/bucket/file.probe",
+                call -> answer(call, status, word.isEmpty() ? "" : "<Error><Code>" + word + "</Code></Error>"));
+
+        assertThatThrownBy(() -> put(Duration.ofMinutes(1), new byte[16 << 20]))
+                .hasFieldOrPropertyWithValue("code", code)
+                .hasMessageContainingAll("s3://bucket/file", word);
+    }
+
     /** Like a server written in Go, it reads only a small body before it closes the connection. */
     private static void refuseAfterTheHeaders(ServerSocket listener, int status, String body) {
         while (!listener.isClosed()) {

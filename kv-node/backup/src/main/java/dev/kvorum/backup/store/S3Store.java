@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
@@ -69,9 +70,7 @@ final class S3Store implements BackupStore {
                     request,
                     RequestBody.fromContentProvider(() -> reopen(body, opened), sizeBytes, "application/octet-stream"));
         } catch (RuntimeException failure) {
-            throw sizeBytes >= EXPECT_BYTES && S3Failures.isUnexplained(failure)
-                    ? explained(name, sizeBytes)
-                    : failure("write", name, failure);
+            throw sizeBytes >= EXPECT_BYTES ? explained(name, sizeBytes, failure) : failure("write", name, failure);
         } finally {
             for (InputStream each : opened) {
                 each.close();
@@ -80,20 +79,32 @@ final class S3Store implements BackupStore {
     }
 
     /**
-     * Java's URL connection drops the body of an early refusal, so a file of one byte asks for the error code. Sending
-     * the large body at once would not help: servers hang up on it, and then even the status is lost.
+     * Java's URL connection drops the body of an early refusal, and the whole answer if the server hangs up during an
+     * upload. So a file of one byte asks for the error code.
      */
-    private BackupFailure explained(String name, long sizeBytes) throws IOException {
+    private BackupFailure explained(String name, long sizeBytes, RuntimeException failure) throws IOException {
+        if (S3Failures.isUnexplained(failure)) {
+            return probe(name)
+                    .orElseGet(() -> new BackupFailure(
+                            BackupFailure.Code.STORE_FULL,
+                            "cannot write s3://" + bucket + "/" + prefix + name + ": the store takes one byte, but not "
+                                    + sizeBytes + "; check its quota and size limits"));
+        }
+        BackupFailure seen = failure("write", name, failure);
+        if (failure instanceof AwsServiceException || seen.code() != BackupFailure.Code.STORE_UNAVAILABLE) {
+            return seen;
+        }
+        return probe(name).filter(refused -> refused.code() != seen.code()).orElse(seen);
+    }
+
+    /** Empty if the store takes the probe, which is then deleted with the other files of attempts that did not count. */
+    private Optional<BackupFailure> probe(String name) throws IOException {
         try {
             put(name + ".probe", 1, () -> new ByteArrayInputStream(new byte[1]));
+            return Optional.empty();
         } catch (BackupFailure refused) {
-            return refused;
+            return Optional.of(refused);
         }
-        // The probe is deleted with the other files of attempts that did not count.
-        return new BackupFailure(
-                BackupFailure.Code.STORE_FULL,
-                "cannot write s3://" + bucket + "/" + prefix + name + ": the store takes one byte, but not " + sizeBytes
-                        + "; check its quota and size limits");
     }
 
     private static InputStream reopen(Body body, List<InputStream> opened) {
