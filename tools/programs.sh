@@ -8,7 +8,7 @@
 
 own=$home/.tools
 PATH=$own/bin:$PATH
-all_programs='jdk maven kubectl helm promtool shellcheck rclone valkey-server crane jq actionlint'
+all_programs='jdk maven kubectl helm promtool shellcheck minio valkey-server crane jq actionlint'
 maven_release=3.10.3
 machine_cas=/etc/ssl/certs/java/cacerts
 jdk_found=
@@ -29,7 +29,8 @@ describe() {
     helm) title=Helm conda=kubernetes-helm=3.19 debian='' ;;
     promtool) conda='' formula=prometheus ;; # conda-forge's Prometheus lacks it.
     shellcheck) conda=shellcheck=0.11 ;;
-    rclone) conda=rclone=1.73 debian='' ;; # Debian's is too old to serve S3.
+    minio) title=MinIO conda=minio-server=2025.01 debian='' ;;
+    rclone) conda=rclone=1.73 debian='' ;; # No command needs it, but users' scripts may ask for it by name.
     valkey-server) title='Valkey (9 or newer)' conda=valkey-server=9.1 debian='' formula=valkey ;;
     crane) conda=crane=0.21 debian='' ;;
     jq) conda=jq=1 ;;

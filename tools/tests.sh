@@ -64,7 +64,7 @@ programs_of_tests() {
   case ,$1, in ,-Pquick, | *,charts,*) echo helm promtool ;; esac
   case ,$1, in ,-P* | *,charts,* | *,tools/local,*) echo kubectl ;; esac
   case ,$1, in ,-Pquick, | *,tools/tidy,*) echo shellcheck ;; esac
-  case ,$1, in ,-Pslow, | *,kv-node/backup,* | *,kv-node/server,*) echo rclone ;; esac
+  case ,$1, in ,-Pslow, | *,kv-node/backup,* | *,kv-node/server,*) echo minio ;; esac
   case ,$1, in ,-Pslow, | *,kv-node/server,*) echo valkey-server ;; esac
 }
 
@@ -122,10 +122,10 @@ test_e2e() {
   case $KVORUM_E2E_GROUND in
     stand-in)
       require_local_cluster
-      need 'jdk maven kubectl' rclone
+      need 'jdk maven kubectl' minio
       build "$cluster"
       ;;
-    real | k3s) need 'jdk maven kubectl' 'helm rclone' ;;
+    real | k3s) need 'jdk maven kubectl' 'helm minio' ;;
     *) misuse "unknown --ground '$KVORUM_E2E_GROUND'; use stand-in, real or k3s" ;;
   esac
   # shellcheck disable=SC2086  # options are words

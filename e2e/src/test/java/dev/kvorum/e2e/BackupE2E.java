@@ -9,7 +9,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
-import dev.kvorum.testkit.Shell;
+import dev.kvorum.testkit.Minio;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +36,7 @@ class BackupE2E {
 
     @BeforeEach
     void startStore(@TempDir Path directory) throws IOException {
-        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        assumeTrue(Minio.isInstalled(), "minio is not installed");
         s3 = new S3Server(directory, ground);
     }
 

@@ -9,6 +9,7 @@ import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
+import dev.kvorum.testkit.Minio;
 import dev.kvorum.testkit.RedisTalk;
 import dev.kvorum.testkit.Shell;
 import java.io.IOException;
@@ -225,7 +226,7 @@ class ClosedClusterE2E {
     @Test
     @Order(Integer.MAX_VALUE)
     void aFlushIsUndoneWithTheSameSecret(@TempDir Path directory) throws IOException {
-        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        assumeTrue(Minio.isInstalled(), "minio is not installed");
         try (var s3 = new S3Server(directory, ground.addresses(cluster.name()).getFirst());
                 var scene = new UndoneFlush(cluster, s3)) {
             scene.run();

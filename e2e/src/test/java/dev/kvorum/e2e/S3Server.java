@@ -2,17 +2,11 @@ package dev.kvorum.e2e;
 
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Node;
-import dev.kvorum.testkit.Shell;
+import dev.kvorum.testkit.Minio;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import org.awaitility.Awaitility;
 
-/** Runs rclone as an S3 server with one bucket. It listens only on this computer's address in the pods' network. */
+/** An S3 server at this computer's address in the pods' network, and the fields with which a cluster uses it. */
 final class S3Server implements AutoCloseable {
 
     /** The Secrets that {@link #store} names, with made-up keys. */
@@ -20,18 +14,15 @@ final class S3Server implements AutoCloseable {
             apiVersion: v1
             kind: Secret
             metadata: {name: s3-keys}
-            stringData: {AWS_ACCESS_KEY_ID: made-up, AWS_SECRET_ACCESS_KEY: made-up-too}
+            stringData: {AWS_ACCESS_KEY_ID: %s, AWS_SECRET_ACCESS_KEY: %s}
             ---
             apiVersion: v1
             kind: Secret
             metadata: {name: backup-key}
             stringData: {current: "%s"}
-            """.formatted("5a".repeat(32));
+            """.formatted(Minio.ACCESS_KEY_ID, Minio.SECRET_ACCESS_KEY, "5a".repeat(32));
 
-    private final Path directory;
-    private final InetAddress address;
-    private final int port;
-    private Process process;
+    private final Minio server;
 
     S3Server(Path directory, Ground ground) throws IOException {
         this(
@@ -42,13 +33,7 @@ final class S3Server implements AutoCloseable {
     }
 
     S3Server(Path directory, String podAddress) throws IOException {
-        this.directory = directory;
-        Files.createDirectories(objects());
-        address = Node.addressOfTestsFor(podAddress);
-        try (ServerSocket free = new ServerSocket(0, 0, address)) {
-            port = free.getLocalPort();
-        }
-        process = start();
+        server = new Minio(directory, Node.addressOfTestsFor(podAddress));
     }
 
     /** The value of {@code spec.backup.store}, as JSON with single quotes. */
@@ -59,42 +44,25 @@ final class S3Server implements AutoCloseable {
     /** The value of the store's field {@code s3}, which is also valid YAML. */
     String s3() {
         return """
-                {'bucket': 'backups', 'region': 'us-east-1', 'endpoint': 'http://%s', 'pathStyle': true, \
-                'credentialsSecret': 's3-keys'}""".formatted(endpoint());
+                {'bucket': '%s', 'region': 'us-east-1', 'endpoint': 'http://%s', 'pathStyle': true, \
+                'credentialsSecret': 's3-keys'}""".formatted(Minio.BUCKET, server.address());
     }
 
     /** The directory with the bucket's objects. */
     Path objects() {
-        return directory.resolve("backups");
+        return server.objects();
     }
 
     long pid() {
-        return process.pid();
+        return server.pid();
     }
 
-    private String endpoint() {
-        return address.getHostAddress() + ":" + port;
-    }
-
-    void startAgain() throws IOException {
-        process = start();
-    }
-
-    private Process start() throws IOException {
-        // With ETags, rclone would hash every listed file, which takes CPU time from the clients of a soak.
-        String key = "--auth-key=made-up,made-up-too";
-        Process started = Shell.of("rclone", "serve", "s3", ".", "--etag-hash=", "--addr=" + endpoint(), key)
-                .in(directory)
-                .start(Shell.NOWHERE);
-        Awaitility.await("rclone listens")
-                .atMost(Duration.ofMinutes(1))
-                .ignoreExceptions()
-                .untilAsserted(() -> new Socket(address, port).close());
-        return started;
+    void startAgain() {
+        server.startAgain();
     }
 
     void kill() {
-        process.destroyForcibly().onExit().join();
+        server.close();
     }
 
     @Override

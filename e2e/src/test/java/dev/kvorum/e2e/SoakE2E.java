@@ -16,8 +16,8 @@ import dev.kvorum.e2e.soak.SoakPage;
 import dev.kvorum.e2e.soak.Throughput;
 import dev.kvorum.e2e.soak.Timeline;
 import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Minio;
 import dev.kvorum.testkit.Pause;
-import dev.kvorum.testkit.Shell;
 import dev.kvorum.testkit.SlowLinks;
 import java.io.Closeable;
 import java.io.IOException;
@@ -80,7 +80,7 @@ class SoakE2E {
     @Test
     void faultsAndResizesLoseNothingAndLeakNothing(@TempDir Path objects) throws IOException {
         assumeTrue(SlowLinks.isAvailable(), "iptables is not installed");
-        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        assumeTrue(Minio.isInstalled(), "minio is not installed");
         Directories.delete(directory);
         Files.createDirectories(directory);
         ground.apply(S3Server.SECRETS);

@@ -188,7 +188,7 @@ final class SoakFaults {
         return new Effect("round trips of " + roundTrip.toMillis() + " ms", List.of());
     }
 
-    private Effect stopStore() throws IOException {
+    private Effect stopStore() {
         store.kill();
         Pause.of(OUTAGE);
         store.startAgain();

@@ -9,7 +9,7 @@ import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Node;
 import dev.kvorum.e2e.ground.Release;
-import dev.kvorum.testkit.Shell;
+import dev.kvorum.testkit.Minio;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,7 +68,7 @@ class UpgradeE2E {
 
     @Test
     void fromTheLastReleaseAndBackNothingFailsAndNothingIsLost(@TempDir Path directory) throws Exception {
-        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        assumeTrue(Minio.isInstalled(), "minio is not installed");
         Release last = Release.last(ground.home());
         try (S3Server s3 = new S3Server(directory, ground)) {
             ground.apply(S3Server.SECRETS);
@@ -97,7 +97,7 @@ class UpgradeE2E {
 
     @Test
     void continuousBackupWaitsUntilTheNodesAreUpgraded(@TempDir Path directory) throws Exception {
-        assumeTrue(Shell.has("rclone"), "rclone is not installed");
+        assumeTrue(Minio.isInstalled(), "minio is not installed");
         try (S3Server s3 = new S3Server(directory, ground)) {
             ground.apply(S3Server.SECRETS);
             beginWith(Release.of(ground.home(), "0.3.0"), RedisLoad.BUCKETS + "  backup: {store: " + s3.store() + "}");

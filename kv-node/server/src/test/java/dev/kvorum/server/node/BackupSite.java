@@ -6,6 +6,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.keys.KeyFiles;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.testkit.Directories;
+import dev.kvorum.testkit.Minio;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -63,6 +64,10 @@ final class BackupSite implements AutoCloseable {
         use("directory: " + store);
     }
 
+    static String settingsOf(Minio s3) {
+        return "bucket: " + Minio.BUCKET + "\npathStyle: true\nendpoint: http://" + s3.address() + "\n";
+    }
+
     void use(String settings) {
         use(settings, KEY);
     }
@@ -88,9 +93,9 @@ final class BackupSite implements AutoCloseable {
                         "backup-key-current",
                         key,
                         "backup-access-key-id",
-                        "tester",
+                        Minio.ACCESS_KEY_ID,
                         "backup-secret-access-key",
-                        "made-up")
+                        Minio.SECRET_ACCESS_KEY)
                 .forEach((name, text) -> files.put(name, text.getBytes(StandardCharsets.UTF_8)));
         files.values().removeIf(content -> content.length == 0);
         KeyFiles.write(keys, files);

@@ -3,35 +3,39 @@ package dev.kvorum.server.node;
 import static dev.kvorum.server.node.LoopbackNodes.awaitTrue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
-import static org.junit.jupiter.api.Assumptions.abort;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.backup.store.BackupStore;
+import dev.kvorum.keys.backup.AccessKey;
+import dev.kvorum.keys.backup.Place;
+import dev.kvorum.keys.backup.StoreSettings;
 import dev.kvorum.testkit.LoadDriver;
+import dev.kvorum.testkit.Minio;
 import dev.kvorum.testkit.Pause;
-import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the change log costs with a real S3 server, also one that is down. Skipped without {@code rclone}. */
+/** What the change log costs with a real S3 server, also one that is down. Skipped without {@code minio}. */
 @Tag("long")
 class ChangeLogCostIT {
     private static final int KEYS = 5_000;
@@ -47,7 +51,7 @@ class ChangeLogCostIT {
             throws Exception {
         Queue<String> failures = new ConcurrentLinkedQueue<>();
         var answered = new LongAdder();
-        try (var s3 = new Rclone(directory);
+        try (var s3 = startS3(directory);
                 var site = new BackupSite(directory, 3, Map.of("KVORUM_CHANGE_LOG_BACKLOG_BYTES", "" + (48 << 20)))) {
             WatchedLog log = begin(site, s3, 16);
             try (LoadDriver clients = LoadDriver.onPlatformThreads()) {
@@ -58,7 +62,7 @@ class ChangeLogCostIT {
                     answered.add(replies.size());
                 });
                 log.awaitPoint();
-                s3.kill();
+                s3.close();
                 JsonObject blocked = log.awaitState("blocked");
                 assertThat(blocked.getJsonObject("problem").getString("code")).isEqualTo("store_unavailable");
                 Pause.until(
@@ -67,7 +71,7 @@ class ChangeLogCostIT {
                         Duration.ofMillis(200),
                         () -> IntStream.range(0, 3).allMatch(node -> log.drops(node) > 0));
 
-                s3.start();
+                s3.startAgain();
                 Instant back = Instant.now();
                 JsonObject after = log.awaitPoint();
                 System.out.printf(
@@ -98,7 +102,7 @@ class ChangeLogCostIT {
 
     /** Of 500 writes a second to random keys, half of them in a leader bucket. */
     private static Cost cost(Path directory, int keys, int shards) throws Exception {
-        try (var s3 = new Rclone(directory);
+        try (var s3 = startS3(directory);
                 var site = new BackupSite(directory, 3)) {
             WatchedLog log = begin(site, s3, shards);
             var random = new SplittableRandom(1);
@@ -107,7 +111,7 @@ class ChangeLogCostIT {
                         .containsOnly("+OK");
             }
             log.awaitPoint();
-            List<Path> before = log.files();
+            Map<String, Long> before = sizesInLog(s3);
             Instant began = Instant.now();
             for (int step = 1; step <= SECONDS * STEPS_A_SECOND; step++) {
                 assertThat(set(site, random.ints(WRITES_A_STEP, 0, keys), 100, random))
@@ -116,20 +120,20 @@ class ChangeLogCostIT {
                 awaitTrue("the next step is due", () -> !Instant.now().isBefore(next));
             }
             log.awaitPoint();
-            List<Path> added = new ArrayList<>(log.files());
-            added.removeAll(before);
+            Map<String, Long> added = sizesInLog(s3);
+            added.keySet().removeAll(before.keySet());
             var cost = new Cost(
                     added.size(),
-                    added.stream().mapToLong(file -> file.toFile().length()).sum());
+                    added.values().stream().mapToLong(Long::longValue).sum());
             System.out.printf("%d keys in %d shards: %s%n", keys, shards, cost);
             return cost;
         }
     }
 
-    private static WatchedLog begin(BackupSite site, Rclone s3, int shards) {
+    private static WatchedLog begin(BackupSite site, Minio s3, int shards) {
         site.found(site.nodes.document("it", shards));
-        site.use(s3.settings() + "\ncontinuous: true\ncontinuousInterval: 1s");
-        var log = new WatchedLog(site, s3.root);
+        site.use(BackupSite.settingsOf(s3) + "continuous: true\ncontinuousInterval: 1s");
+        var log = new WatchedLog(site, s3.objects());
         log.awaitState("archiving");
         return log;
     }
@@ -147,47 +151,26 @@ class ChangeLogCostIT {
         return Redis.ask(site.nodes.host(random.nextInt(3)), 6380, commands);
     }
 
-    /** An S3 server on loopback, which comes back on the same port. */
-    private static final class Rclone implements AutoCloseable {
-        private static final Pattern ADDRESS = Pattern.compile("http://(127\\.0\\.0\\.1:\\d+)");
+    private static Minio startS3(Path directory) throws IOException {
+        assumeTrue(Minio.isInstalled(), "minio is not installed");
+        return new Minio(directory.resolve("s3"), InetAddress.getLoopbackAddress());
+    }
 
-        final Path root;
-        private final List<Process> started = new ArrayList<>();
-        private String address = "127.0.0.1:0";
-
-        Rclone(Path directory) throws IOException {
-            root = directory.resolve("s3");
-            Files.createDirectories(root.resolve("backups"));
-            start();
+    private static Map<String, Long> sizesInLog(Minio s3) {
+        var key = new AccessKey(Minio.ACCESS_KEY_ID, Minio.SECRET_ACCESS_KEY, null);
+        var place = new Place.S3(Minio.BUCKET, "test", "http://" + s3.address(), true, key, List.of());
+        Map<String, Long> sizes = new HashMap<>();
+        try (var store =
+                BackupStore.open(new StoreSettings(place, "", new TreeMap<>()), Map.of(), Duration.ofMinutes(1))) {
+            addSizes(store, "", sizes);
         }
+        sizes.keySet().removeIf(name -> !name.contains("/log/"));
+        return sizes;
+    }
 
-        void start() {
-            String command = "rclone serve s3 . --config /dev/null --auth-key tester,made-up --addr " + address;
-            try {
-                started.add(Shell.of(command.split(" ", -1)).in(root).startMerged());
-            } catch (IOException missing) {
-                abort("rclone is not installed");
-            }
-            address = started.getLast()
-                    .inputReader(StandardCharsets.UTF_8)
-                    .lines()
-                    .flatMap(line -> ADDRESS.matcher(line).results())
-                    .findFirst()
-                    .orElseThrow()
-                    .group(1);
-        }
-
-        String settings() {
-            return "bucket: backups\npathStyle: true\nendpoint: http://" + address;
-        }
-
-        void kill() {
-            started.forEach(process -> process.destroyForcibly().onExit().join());
-        }
-
-        @Override
-        public void close() {
-            kill();
-        }
+    private static void addSizes(BackupStore store, String directory, Map<String, Long> sizes) {
+        BackupStore.Listing listing = store.list(directory);
+        listing.fileSizes().forEach((name, size) -> sizes.put(directory + name, size));
+        listing.directories().forEach(name -> addSizes(store, directory + name + "/", sizes));
     }
 }

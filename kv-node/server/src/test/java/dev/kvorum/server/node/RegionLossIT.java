@@ -3,26 +3,23 @@ package dev.kvorum.server.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.kvorum.testkit.Minio;
 import dev.kvorum.testkit.Pause;
 import dev.kvorum.testkit.RedisTalk;
-import dev.kvorum.testkit.Shell;
 import io.vertx.core.json.JsonObject;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -48,12 +45,9 @@ class RegionLossIT {
     @Test
     @Timeout(value = 10, unit = TimeUnit.MINUTES)
     void aNewClusterLacksAtMostTheLastFifteenSeconds(@TempDir Path directory) throws Exception {
-        assumeTrue(Shell.has("rclone"), "rclone is not installed");
-        Files.createDirectories(directory.resolve("s3/backups"));
-        String command = "rclone serve s3 s3 --config /dev/null --addr 127.0.0.1:0 --auth-key tester,made-up";
-        Process s3 = Shell.of(command.split(" ", -1)).in(directory).startMerged();
-        try {
-            String store = "bucket: backups\npathStyle: true\nendpoint: " + endpointOf(s3) + "\n";
+        assumeTrue(Minio.isInstalled(), "minio is not installed");
+        try (var s3 = new Minio(directory.resolve("s3"), InetAddress.getLoopbackAddress())) {
+            String store = BackupSite.settingsOf(s3);
             long lostNs;
             try (var first = new ChildCluster(directory.resolve("first"), store + "continuous: true\n", 3)) {
                 first.bootstrap("first", 32);
@@ -70,25 +64,7 @@ class RegionLossIT {
                     assertThat(lacking).isLessThanOrEqualTo(Duration.ofSeconds(15));
                 }
             }
-        } finally {
-            s3.destroyForcibly().onExit().join();
         }
-    }
-
-    /** Goes on reading the server's log, which would otherwise block it. */
-    private static String endpointOf(Process s3) throws Exception {
-        var endpoint = new CompletableFuture<String>();
-        Pattern address = Pattern.compile("http://127\\.0\\.0\\.1:\\d+");
-        Thread.ofPlatform().daemon().start(() -> {
-            try (BufferedReader log = s3.inputReader(StandardCharsets.UTF_8)) {
-                for (String line = log.readLine(); line != null; line = log.readLine()) {
-                    address.matcher(line).results().forEach(found -> endpoint.complete(found.group()));
-                }
-            } catch (IOException killed) {
-                endpoint.completeExceptionally(killed);
-            }
-        });
-        return endpoint.get(1, TimeUnit.MINUTES);
     }
 
     private long writeUntilLost(ChildCluster cluster) throws Exception {
