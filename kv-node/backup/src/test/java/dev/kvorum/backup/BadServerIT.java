@@ -26,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -181,6 +183,44 @@ class BadServerIT {
                         "{\"AccessKeyId\":\"other\",\"SecretAccessKey\":\"made-up\","
                                 + "\"Token\":\"made-up\",\"Expiration\":\"2999-01-01T00:00:00Z\"}"));
         server.createContext("/bucket", call -> answer(call, 200, ""));
+
+        withWorkloadIdentity(
+                directory,
+                store -> assertThatThrownBy(() -> store.delete("file"))
+                        .hasFieldOrPropertyWithValue("code", code)
+                        .hasMessageContainingAll("STS", word));
+    }
+
+    @Test
+    void rejectedCredentialsAreRenewedAndTheirExpiryIsAnOutageOfSts(@TempDir Path directory) throws IOException {
+        var issued = new AtomicInteger();
+        var firstValid = new AtomicInteger(2);
+        server.createContext("/", call -> {
+            int number = issued.incrementAndGet();
+            answer(call, number <= 2 ? 200 : 503, """
+                    <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+                    <AccessKeyId>id-%d</AccessKeyId><SecretAccessKey>made-up</SecretAccessKey>
+                    <SessionToken>%<d</SessionToken><Expiration>2999-01-01T00:00:00Z</Expiration>
+                    </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+                    """.formatted(number));
+        });
+        server.createContext("/bucket", call -> {
+            int token = Integer.parseInt(call.getRequestHeaders().getFirst("X-Amz-Security-Token"));
+            boolean isValid = token >= firstValid.get();
+            answer(call, isValid ? 200 : 400, isValid ? "" : "<Error><Code>ExpiredToken</Code></Error>");
+        });
+
+        withWorkloadIdentity(directory, store -> {
+            store.delete("file");
+            assertThat(issued).hasValue(2);
+            firstValid.set(3);
+            assertThatThrownBy(() -> store.delete("file"))
+                    .hasFieldOrPropertyWithValue("code", Code.STORE_UNAVAILABLE)
+                    .hasMessageContainingAll("s3://bucket/file", "STS");
+        });
+    }
+
+    private void withWorkloadIdentity(Path directory, Consumer<BackupStore> use) throws IOException {
         int port = server.getAddress().getPort();
         Map<String, String> pod = Map.of(
                 "aws.disableEc2Metadata",
@@ -201,9 +241,7 @@ class BadServerIT {
                 "http://127.0.0.1:" + port + "/other");
         pod.forEach(System::setProperty);
         try (BackupStore store = store(port, null, Duration.ofMinutes(1))) {
-            assertThatThrownBy(() -> store.delete("file"))
-                    .hasFieldOrPropertyWithValue("code", code)
-                    .hasMessageContainingAll("STS", word);
+            use.accept(store);
         } finally {
             pod.keySet().forEach(System::clearProperty);
         }

@@ -39,6 +39,19 @@ final class S3Failures {
         return told(code, work, causes.getLast().toString());
     }
 
+    /**
+     * Like {@link #of}, for a pod with a workload identity. While its source fails, the SDK goes on signing with the
+     * last credentials, so their expiry means an outage and not a lack of permissions.
+     */
+    static BackupFailure ofWorkload(String work, Exception failure) {
+        return failure instanceof AwsServiceException answer && word(answer).equals("ExpiredToken")
+                ? new BackupFailure(
+                        Code.STORE_UNAVAILABLE,
+                        "cannot " + work + ": the pod's credentials have expired, and were not renewed; check that the"
+                                + " nodes reach STS or the Pod Identity agent, and that the role still exists")
+                : of(work, failure);
+    }
+
     /** The failure of the service that gives a pod its credentials. */
     static BackupFailure ofIdentity(String source, Exception failure) {
         String lack = source + " gives no credentials; check ";

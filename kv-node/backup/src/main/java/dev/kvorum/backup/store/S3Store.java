@@ -37,12 +37,14 @@ final class S3Store implements BackupStore {
     private final String bucket;
     private final String prefix;
     private final Duration patience;
+    private final boolean hasWorkloadIdentity;
 
     private S3Store(Place.S3 place, String prefix, Duration patience) {
         this.client = S3Clients.of(place, patience);
         this.bucket = place.bucket();
         this.prefix = prefix.isEmpty() ? "" : prefix + "/";
         this.patience = patience;
+        this.hasWorkloadIdentity = place.credentials() == null;
     }
 
     static BackupStore open(Place.S3 place, String prefix, Duration patience) {
@@ -97,7 +99,7 @@ final class S3Store implements BackupStore {
         return probe(name).filter(refused -> refused.code() != seen.code()).orElse(seen);
     }
 
-    /** Empty if the store takes the probe, which is then deleted with the other files of attempts that did not count. */
+    /** Empty if the store takes the probe, which is later deleted with the other files of failed attempts. */
     private Optional<BackupFailure> probe(String name) throws IOException {
         try {
             put(name + ".probe", 1, () -> new ByteArrayInputStream(new byte[1]));
@@ -181,7 +183,8 @@ final class S3Store implements BackupStore {
     }
 
     private BackupFailure failure(String verb, String name, Exception failure) {
-        return S3Failures.of(verb + " s3://" + bucket + "/" + prefix + name, failure);
+        String work = verb + " s3://" + bucket + "/" + prefix + name;
+        return hasWorkloadIdentity ? S3Failures.ofWorkload(work, failure) : S3Failures.of(work, failure);
     }
 
     @Override

@@ -1,11 +1,13 @@
 package dev.kvorum.backup.store;
 
+import java.util.concurrent.CompletableFuture;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.ContainerCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 import software.amazon.awssdk.core.SdkSystemSetting;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
 import software.amazon.awssdk.utils.SdkAutoCloseable;
 
 /**
@@ -40,6 +42,12 @@ record WorkloadIdentity(String source, AwsCredentialsProvider provider)
         } catch (RuntimeException failure) {
             throw S3Failures.ofIdentity(source, failure);
         }
+    }
+
+    /** The SDK calls this when the store has rejected the credentials, so that the retry gets new ones. */
+    @Override
+    public CompletableFuture<Void> invalidate(AwsCredentialsIdentity rejected) {
+        return provider.invalidate(rejected);
     }
 
     @Override
