@@ -49,6 +49,7 @@ final class WebPeer extends ChannelDuplexHandler {
     private final LoginDelay delay;
     private final Renewal renewal = new Renewal();
     private final List<Begun> begun = new ArrayList<>(1);
+    private final List<HttpServerResponse> unanswered = new ArrayList<>(1);
     private @Nullable ChannelHandlerContext context;
     private boolean watchesBytes = true;
     private boolean ended;
@@ -232,14 +233,22 @@ final class WebPeer extends ChannelDuplexHandler {
         begun.removeIf(Begun::isOver);
         begun.add(new Begun(request, nowMs()));
         latest = request.response();
+        forgetAnswered();
+        unanswered.add(latest);
         renewal.onRequest(request);
     }
 
     /** Whether nothing was read or written for {@code ms} milliseconds, and no answer is pending or unsent. */
     boolean isIdleFor(long ms) {
-        boolean isAnswered = latest == null || latest.ended();
+        forgetAnswered();
         ChannelOutboundBuffer unsent = channel.unsafe().outboundBuffer();
-        return nowMs() - activeAtMs > ms && isAnswered && (unsent == null || unsent.totalPendingWriteBytes() == 0);
+        return nowMs() - activeAtMs > ms
+                && unanswered.isEmpty()
+                && (unsent == null || unsent.totalPendingWriteBytes() == 0);
+    }
+
+    private void forgetAnswered() {
+        unanswered.removeIf(response -> response.ended() || response.closed());
     }
 
     boolean isHalfFor(long ms) {

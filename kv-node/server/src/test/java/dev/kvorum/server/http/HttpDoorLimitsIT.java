@@ -14,6 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the HTTP API with too many clients, oversized requests, and requests during its shutdown. */
 class HttpDoorLimitsIT extends HttpTalk {
 
+    /** Frames of HTTP/2. The second resets stream 1. */
+    private static final String PING = "\0\0\b\6\0\0\0\0\0pingpong";
+
+    private static final String CANCEL = "\0\0\4\3\0\0\0\0\1\0\0\0\b";
     private static final String GET = "GET /v1/buckets/default/keys/k HTTP/1.1\r\nHost: x\r\n\r\n";
 
     @Test
@@ -69,10 +73,9 @@ class HttpDoorLimitsIT extends HttpTalk {
     void framesOfHttp2AreNotTakenForHalfARequest() {
         int quick = opened(Map.of("KVORUM_HALF_REQUEST_TIMEOUT_MS", "500"));
         String settings = "\0\0\0\4\0\0\0\0\0";
-        String ping = "\0\0\b\6\0\0\0\0\0pingpong";
         try (RawSocket socket = new RawSocket(quick)) {
-            socket.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings + ping).readThrough("pingpong");
-            socket.send(ping).readThrough("pingpong");
+            socket.send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings + PING).readThrough("pingpong");
+            socket.send(PING).readThrough("pingpong");
             assertThat(socket.isSilentFor(1_200)).isTrue();
         }
     }
@@ -80,22 +83,28 @@ class HttpDoorLimitsIT extends HttpTalk {
     @Test
     void anUploadThatItsClientCancelsDoesNotEndTheConnection() {
         int quick = opened(Map.of("KVORUM_HALF_REQUEST_TIMEOUT_MS", "500"));
-        String ping = "\0\0\b\6\0\0\0\0\0pingpong";
-        String cancel = "\0\0\4\3\0\0\0\0\1\0\0\0\b";
         try (RawSocket socket = new RawSocket(quick)) {
-            socket.send(beginPutOverHttp2("text/plain", true) + cancel + ping).readThrough("pingpong");
-            socket.send(ping).readThrough("pingpong");
+            socket.send(beginPutOverHttp2("text/plain", true) + CANCEL + PING).readThrough("pingpong");
+            socket.send(PING).readThrough("pingpong");
             assertThat(socket.isSilentFor(1_200)).isTrue();
         }
     }
 
     @Test
+    void aConnectionWhoseLastRequestWasCancelledIsClosedWhenIdle() {
+        int quick = opened(Map.of("KVORUM_IDLE_TIMEOUT_MS", "500"));
+        try (RawSocket socket = new RawSocket(quick)) {
+            socket.send(beginPutOverHttp2("text/plain", true) + CANCEL + PING);
+            assertThat(socket.readAll()).contains("pingpong");
+        }
+    }
+
+    @Test
     void aClientOfHttp2MaySendOnlyALittleAhead() {
-        String ping = "\0\0\b\6\0\0\0\0\0pingpong";
         String streamWindow = "\0\4\0";
         String windowUpdate = "\0\0\4\b\0\0\0\0\0";
         try (RawSocket socket = new RawSocket(port)) {
-            assertThat(socket.send(beginPutOverHttp2("text/plain", true) + ping).readThrough("pingpong"))
+            assertThat(socket.send(beginPutOverHttp2("text/plain", true) + PING).readThrough("pingpong"))
                     .endsWith("pingpong")
                     .doesNotContain(windowUpdate, streamWindow + "\20");
         }
