@@ -25,7 +25,11 @@
 
   <dependencies>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId></dependency>
-    <dependency><groupId>io.vertx</groupId><artifactId>vertx-core</artifactId></dependency>
+    <!-- In a build on JDK 21 or newer, Vert.x adds Jackson 3, but uses it only if Jackson 2 is missing. -->
+    <dependency>
+      <groupId>io.vertx</groupId><artifactId>vertx-core</artifactId>
+      <exclusions><exclusion><groupId>tools.jackson.core</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-server</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-keys</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kvorum</groupId><artifactId>kvorum-testkit</artifactId><scope>test</scope></dependency>
