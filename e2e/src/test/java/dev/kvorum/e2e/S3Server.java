@@ -62,7 +62,7 @@ final class S3Server implements AutoCloseable {
     }
 
     void kill() {
-        server.close();
+        server.kill();
     }
 
     @Override

@@ -12,8 +12,8 @@ import java.util.Map;
  * A real S3 server with one bucket, which listens only at the given address and on loopback.
  *
  * <p>Backups rely on S3's guarantee that an object is listed and read whole once its upload has been acknowledged.
- * MinIO gives it. {@code rclone serve s3} does not: after concurrent uploads into a new directory, it may show an object
- * cut short for minutes.
+ * MinIO gives it. {@code rclone serve s3} does not: after concurrent uploads into a new directory, it may show an
+ * object cut short for minutes.
  */
 public final class Minio implements AutoCloseable {
 
@@ -62,7 +62,7 @@ public final class Minio implements AutoCloseable {
         return server.process().pid();
     }
 
-    /** Starts a server that was closed, on the same port and with the same objects. */
+    /** Starts a server that was killed, on the same port and with the same objects. */
     public void startAgain() {
         server = start();
     }
@@ -82,9 +82,12 @@ public final class Minio implements AutoCloseable {
         return started;
     }
 
-    /** Kills the server. */
+    public void kill() {
+        server.close();
+    }
+
     @Override
     public void close() {
-        server.close();
+        kill();
     }
 }

@@ -62,7 +62,7 @@ class ChangeLogCostIT {
                     answered.add(replies.size());
                 });
                 log.awaitPoint();
-                s3.close();
+                s3.kill();
                 JsonObject blocked = log.awaitState("blocked");
                 assertThat(blocked.getJsonObject("problem").getString("code")).isEqualTo("store_unavailable");
                 Pause.until(
