@@ -129,13 +129,17 @@ class BadServerIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"507, XMinioStorageFull, STORE_FULL", "404, NoSuchBucket, STORE_MISSING", "200, '', STORE_UNAVAILABLE"})
+    @CsvSource({
+        "507, XMinioStorageFull, STORE_FULL",
+        "404, NoSuchBucket, STORE_MISSING",
+        "200, quota, STORE_UNAVAILABLE"
+    })
     void aLargeUploadThatIsCutOffGetsTheCauseOfASmallOne(int status, String word, Code code) {
         // The server says "100 Continue" by itself, and closes a connection whose large body is left unread.
         server.createContext("/", HttpExchange::close);
         server.createContext(
                 "/bucket/file.probe",
-                call -> answer(call, status, word.isEmpty() ? "" : "<Error><Code>" + word + "</Code></Error>"));
+                call -> answer(call, status, status == 200 ? "" : "<Error><Code>" + word + "</Code></Error>"));
 
         assertThatThrownBy(() -> put(Duration.ofMinutes(1), new byte[16 << 20]))
                 .hasFieldOrPropertyWithValue("code", code)
@@ -197,12 +201,7 @@ class BadServerIT {
         var firstValid = new AtomicInteger(2);
         server.createContext("/", call -> {
             int number = issued.incrementAndGet();
-            answer(call, number <= 2 ? 200 : 503, """
-                    <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
-                    <AccessKeyId>id-%d</AccessKeyId><SecretAccessKey>made-up</SecretAccessKey>
-                    <SessionToken>%<d</SessionToken><Expiration>2999-01-01T00:00:00Z</Expiration>
-                    </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
-                    """.formatted(number));
+            answer(call, number <= 2 ? 200 : 503, credentials(number));
         });
         server.createContext("/bucket", call -> {
             int token = Integer.parseInt(call.getRequestHeaders().getFirst("X-Amz-Security-Token"));
@@ -218,6 +217,30 @@ class BadServerIT {
                     .hasFieldOrPropertyWithValue("code", Code.STORE_UNAVAILABLE)
                     .hasMessageContainingAll("s3://bucket/file", "STS");
         });
+    }
+
+    @Test
+    void aLargeUploadWhoseCredentialsWereRenewedTooLateIsNoFullStore(@TempDir Path directory) throws IOException {
+        server.createContext("/", call -> answer(call, 200, credentials(1)));
+        server.createContext("/bucket/file", call -> answer(call, 400, ""));
+        server.createContext("/bucket/file.probe", call -> answer(call, 200, ""));
+        byte[] large = new byte[1 << 20];
+
+        withWorkloadIdentity(
+                directory,
+                store -> assertThatThrownBy(
+                                () -> store.put("file", large.length, () -> new ByteArrayInputStream(large)))
+                        .hasFieldOrPropertyWithValue("code", Code.STORE_UNAVAILABLE)
+                        .hasMessageContaining("takes one byte"));
+    }
+
+    private static String credentials(int number) {
+        return """
+                <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+                <AccessKeyId>id-%d</AccessKeyId><SecretAccessKey>made-up</SecretAccessKey>
+                <SessionToken>%<d</SessionToken><Expiration>2999-01-01T00:00:00Z</Expiration>
+                </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+                """.formatted(number);
     }
 
     private void withWorkloadIdentity(Path directory, Consumer<BackupStore> use) throws IOException {

@@ -1,6 +1,7 @@
 package dev.kvorum.backup.store;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.node.scan.Listing;
 import dev.kvorum.keys.backup.Place;
 import java.io.BufferedInputStream;
@@ -51,8 +52,7 @@ final class S3Store implements BackupStore {
         try {
             return new S3Store(place, prefix, patience);
         } catch (RuntimeException refused) {
-            throw new BackupFailure(
-                    BackupFailure.Code.STORE_MISCONFIGURED, "cannot use s3://" + place.bucket() + ": " + refused);
+            throw new BackupFailure(Code.STORE_MISCONFIGURED, "cannot use s3://" + place.bucket() + ": " + refused);
         }
     }
 
@@ -85,18 +85,20 @@ final class S3Store implements BackupStore {
      * upload. So a file of one byte asks for the error code.
      */
     private BackupFailure explained(String name, long sizeBytes, RuntimeException failure) throws IOException {
-        if (S3Failures.isUnexplained(failure)) {
-            return probe(name)
-                    .orElseGet(() -> new BackupFailure(
-                            BackupFailure.Code.STORE_FULL,
-                            "cannot write s3://" + bucket + "/" + prefix + name + ": the store takes one byte, but not "
-                                    + sizeBytes + "; check its quota and size limits"));
-        }
         BackupFailure seen = failure("write", name, failure);
-        if (failure instanceof AwsServiceException || seen.code() != BackupFailure.Code.STORE_UNAVAILABLE) {
+        String limits =
+                "the store takes one byte, but not " + sizeBytes + "; check its free space, quota and size limits";
+        if (S3Failures.isUnexplained(failure)) {
+            // A workload identity may have renewed expired credentials for the probe, so the upload deserves a retry.
+            Code code = hasWorkloadIdentity ? Code.STORE_UNAVAILABLE : Code.STORE_FULL;
+            return probe(name).orElseGet(() -> new BackupFailure(code, "cannot write " + url(name) + ": " + limits));
+        }
+        if (failure instanceof AwsServiceException || seen.code() != Code.STORE_UNAVAILABLE) {
             return seen;
         }
-        return probe(name).filter(refused -> refused.code() != seen.code()).orElse(seen);
+        return probe(name)
+                .map(refused -> refused.code() == seen.code() ? seen : refused)
+                .orElseGet(() -> new BackupFailure(seen.code(), seen.message() + "; " + limits));
     }
 
     /** Empty if the store takes the probe, which is later deleted with the other files of failed attempts. */
@@ -183,8 +185,12 @@ final class S3Store implements BackupStore {
     }
 
     private BackupFailure failure(String verb, String name, Exception failure) {
-        String work = verb + " s3://" + bucket + "/" + prefix + name;
+        String work = verb + " " + url(name);
         return hasWorkloadIdentity ? S3Failures.ofWorkload(work, failure) : S3Failures.of(work, failure);
+    }
+
+    private String url(String name) {
+        return "s3://" + bucket + "/" + prefix + name;
     }
 
     @Override
