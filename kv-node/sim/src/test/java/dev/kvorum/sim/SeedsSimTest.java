@@ -62,6 +62,7 @@ class SeedsSimTest {
             SWARM, 7704232, a backup expired as it completed, because a cancelled one passed for the newest
             SWARM, 7712891, a watcher whose feed had room for one expiry used up the time of the later checks
             SWARM, 7800818, nobody swept a shard whose first replica waited after a full disk
+            SWARM, 8104413, a late copy of an earlier Join ended the recording of a node, which broke the change log
             SWARM, 7900953, the simulated network let a node without power read a frame
             SWARM, 7927076, a fault that shortens a cut also made a base forget its dead keys
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired

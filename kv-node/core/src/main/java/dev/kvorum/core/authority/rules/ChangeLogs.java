@@ -29,7 +29,7 @@ final class ChangeLogs {
             return new CommandResult.Refused(
                     RefusalCode.BUILD_TOO_OLD, "the change log needs feature level " + Feature.CHANGE_LOG.level());
         }
-        if (change instanceof LogChange.Join(NodeId node, long _) && !isCurrent(draft.nodes.get(node))) {
+        if (change instanceof LogChange.Join(NodeId node, long _, long _) && !isCurrent(draft.nodes.get(node))) {
             return new CommandResult.Refused(RefusalCode.STALE, "node " + node + " is no member of the cluster");
         }
         var log = new ChangeLogDraft(draft.changeLog);

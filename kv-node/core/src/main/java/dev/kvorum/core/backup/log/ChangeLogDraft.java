@@ -84,7 +84,7 @@ public final class ChangeLogDraft {
         }
         switch (change) {
             case LogChange.Configure(var next) -> configure(next, cluster);
-            case LogChange.Join(var node, long session) -> join(node, session, cluster);
+            case LogChange.Join(var node, long session, long replaces) -> join(node, session, replaces, cluster);
             case LogChange.Begin(long interval) -> begin(interval);
             case LogChange.Closed(long interval, var node, long session, var complete) ->
                 closingOf(interval)
@@ -127,8 +127,10 @@ public final class ChangeLogDraft {
     }
 
     /** Rule P6. The attempt begins again, because the node may have lost copies of writes that follow it. */
-    private void join(NodeId node, long session, Cluster cluster) {
-        if (!coverage.has(node, session)) {
+    private void join(NodeId node, long session, long replaces, Cluster cluster) {
+        long present = coverage.sessionOf(node);
+        boolean isLate = present != 0 && present != replaces && replaces != LogChange.Join.ANY;
+        if (!isLate && present != session) {
             coverage = coverage.joined(node, session, cluster.rows());
             closing = null;
         }

@@ -35,7 +35,12 @@ public record Coverage(SortedMap<NodeId, Long> sessions, SortedSet<NodeId> broke
     }
 
     public boolean has(NodeId node, long session) {
-        return sessions.getOrDefault(node, 0L) == session;
+        return sessionOf(node) == session;
+    }
+
+    /** It is 0 for a node that does not record. */
+    public long sessionOf(NodeId node) {
+        return sessions.getOrDefault(node, 0L);
     }
 
     /** Whether the node has all that it has recorded since the last point, as far as the authority knows. */

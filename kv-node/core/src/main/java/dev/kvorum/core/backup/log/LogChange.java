@@ -13,8 +13,17 @@ public sealed interface LogChange {
 
     record Configure(LogSettings settings) implements LogChange {}
 
-    /** All lanes of the node record under this session. It has none of its earlier records. */
-    record Join(NodeId node, long session) implements LogChange {}
+    /**
+     * All lanes of the node record under this session. It has none of its earlier records.
+     *
+     * @param replaces the session that the state had for the node, or 0. The command does nothing if the state has
+     *     another by now. A late copy would otherwise end that one, and the node would count as lacking
+     */
+    record Join(NodeId node, long session, long replaces) implements LogChange {
+
+        /** Stands for the session to replace in stored commands that name none. */
+        public static final long ANY = -1;
+    }
 
     /** Opens the interval after this one, and begins to close this one. */
     record Begin(long interval) implements LogChange {}
@@ -47,7 +56,10 @@ public sealed interface LogChange {
     default void write(WireWriter out) {
         switch (this) {
             case Configure(var settings) -> settings.write(out.putByte(0));
-            case Join(var node, long session) -> node.write(out.putByte(1).putLong(session));
+            case Join(var node, long session, long replaces)
+            when replaces == Join.ANY -> node.write(out.putByte(1).putLong(session));
+            case Join(var node, long session, long replaces) ->
+                node.write(out.putByte(9).putLong(session).putLong(replaces));
             case Begin(long interval) -> out.putByte(2).putVar(interval);
             case Closed(long interval, var node, long session, var complete) -> {
                 node.write(out.putByte(3).putVar(interval));
@@ -69,9 +81,10 @@ public sealed interface LogChange {
         int kind = in.getByte();
         return switch (kind) {
             case 0 -> new Configure(LogSettings.read(in));
-            case 1 -> {
+            case 1, 9 -> {
                 long session = in.getLong();
-                yield new Join(NodeId.read(in), session);
+                long replaces = kind == 1 ? Join.ANY : in.getLong();
+                yield new Join(NodeId.read(in), session, replaces);
             }
             case 2 -> new Begin(in.getVar());
             case 3 -> new Closed(in.getVar(), NodeId.read(in), in.getLong(), in.getList(4, SlotRange::read));

@@ -144,7 +144,8 @@ final class Recording {
             }
         } else if (!log.coverage().has(desk.self, order.session())) {
             if (isObeyed()) {
-                reports.submit(new LogChange.Join(desk.self, order.session()));
+                reports.submit(new LogChange.Join(
+                        desk.self, order.session(), log.coverage().sessionOf(desk.self)));
             }
         } else if (closing != null) {
             takePart(closing);

@@ -16,6 +16,7 @@ import dev.kvorum.core.backup.job.RangeReport;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.backup.log.ChangeLog;
+import dev.kvorum.core.backup.log.LogChange;
 import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.LogSettings;
 import dev.kvorum.core.backup.log.Point;
@@ -26,6 +27,8 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
+import dev.kvorum.core.wire.WireReader;
+import dev.kvorum.core.wire.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -128,6 +131,30 @@ class LogRunnerTest {
         assertThat(backups).isEqualTo(2);
         assertThat(manifests.getFirst().name().link()).isEqualTo(PointName.Link.BEGINS);
         assertThat(log().state()).isEqualTo(ChangeLog.State.ARCHIVING);
+    }
+
+    @Test
+    void aLateJoinOfAnEarlierRecordingLeavesNoGapWhenAnotherNodeRestarts() {
+        var late = new LogChange.Join(B, process(B).session, 0);
+        start(B);
+        pass(6_000);
+
+        start(C);
+        apply(new Command.ChangeTheLog(late));
+        pass(6_000);
+
+        assertThat(log().trouble().gaps()).isZero();
+        assertThat(log().isSettled(Cluster.NODES)).isTrue();
+    }
+
+    @Test
+    void aStoredJoinThatNamesNoEarlierSessionReplacesAny() {
+        var stored = new WireWriter().putByte(1).putLong(7);
+        B.write(stored);
+
+        apply(new Command.ChangeTheLog(LogChange.read(new WireReader(stored.toBytes()))));
+
+        assertThat(log().coverage().sessionOf(B)).isEqualTo(7);
     }
 
     @Test
