@@ -8,7 +8,10 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.List;
 
-/** A change of the {@link ChangeLog}. One that comes twice or too late changes nothing that matters. */
+/**
+ * A change of the {@link ChangeLog}. One that comes twice or too late changes nothing that matters, except for a {@link
+ * Configure} that another has overtaken. That breaks the log once more, until the leader has repeated the newer one.
+ */
 public sealed interface LogChange {
 
     record Configure(LogSettings settings) implements LogChange {}
