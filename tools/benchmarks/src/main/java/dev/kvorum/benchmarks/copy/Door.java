@@ -4,6 +4,7 @@ import dev.kvorum.benchmarks.servers.Entrance;
 import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
@@ -22,6 +23,10 @@ final class Door implements AutoCloseable {
 
     Door(SocketAddress address) {
         this.address = address;
+    }
+
+    boolean isListening() {
+        return RedisTalk.isListening(address.host(), address.port(), Duration.ofSeconds(PATIENCE_SECONDS));
     }
 
     /** Sends the command, and returns the value of its reply. */

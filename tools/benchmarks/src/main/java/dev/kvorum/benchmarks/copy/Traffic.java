@@ -121,7 +121,13 @@ public final class Traffic implements AutoCloseable {
         } catch (IOException first) {
             retried.incrementAndGet();
             Thread.sleep(RETRY_PAUSE);
-            return doors.get((door + 1) % doors.size()).call(command);
+            return callAfter(door, command);
         }
+    }
+
+    /** Skips a node that is down, as a Service does. Its crash may be what failed the request on another node. */
+    private byte @Nullable [] callAfter(int door, byte[][] command) throws IOException, InterruptedException {
+        Door next = doors.get((door + 1) % doors.size());
+        return (next.isListening() ? next : doors.get((door + 2) % doors.size())).call(command);
     }
 }

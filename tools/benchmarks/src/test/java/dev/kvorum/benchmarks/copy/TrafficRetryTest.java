@@ -1,0 +1,71 @@
+package dev.kvorum.benchmarks.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.kvorum.benchmarks.dataset.Dataset;
+import dev.kvorum.testkit.Pause;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetServer;
+import io.vertx.core.net.SocketAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The fake nodes give one fixed reply to every command. */
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class TrafficRetryTest {
+
+    private static final String LOOPBACK = "127.0.0.1";
+
+    private final Vertx vertx = Vertx.vertx();
+
+    @AfterEach
+    void closeNodes() {
+        vertx.close().await();
+    }
+
+    @Test
+    void aRetrySkipsANodeThatIsDown() throws IOException {
+        try (var unused = new Socket()) {
+            // A bound port that does not listen refuses connections, and nothing else can take it.
+            unused.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
+            var down = SocketAddress.inetSocketAddress(unused.getLocalPort(), LOOPBACK);
+
+            Traffic.Counts counts = sendTo(List.of(node("-TRYAGAIN"), down, node("+OK")));
+
+            assertThat(counts.retried()).isPositive();
+            assertThat(counts.failed()).isZero();
+        }
+    }
+
+    @Test
+    void aRequestThatTwoNodesRejectHasFailed() {
+        Traffic.Counts counts = sendTo(List.of(node("-TRYAGAIN"), node("-TRYAGAIN"), node("+OK")));
+
+        assertThat(counts.failed()).isPositive().isLessThan(counts.retried());
+    }
+
+    private static Traffic.Counts sendTo(List<SocketAddress> nodes) {
+        Traffic traffic = Traffic.start(nodes, new Ledger(new Dataset(10, 20)), 200);
+        try (traffic) {
+            while (traffic.counts().requests() < 30) {
+                Pause.of(Duration.ofMillis(10));
+            }
+        }
+        return traffic.counts();
+    }
+
+    private SocketAddress node(String reply) {
+        NetServer server = vertx.createNetServer()
+                .connectHandler(socket -> socket.handler(_ -> socket.write(reply + "\r\n")))
+                .listen(0, LOOPBACK)
+                .await();
+        return SocketAddress.inetSocketAddress(server.actualPort(), LOOPBACK);
+    }
+}
