@@ -21,7 +21,10 @@ spec:
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 1Gi}
-  rebalance: {bytesPerSecondPerNode: 64Ki}  # slow enough to watch
+  # Six JVMs start on one computer, and their optimizing compilers would use more CPU time than the demo's load.
+  pod:
+    env: [{name: JAVA_TOOL_OPTIONS, value: "-XX:TieredStopAtLevel=1"}]
+  config: {slowStartMs: "9000"}
   autoscaling:
     mode: Auto
     minReplicas: 3
