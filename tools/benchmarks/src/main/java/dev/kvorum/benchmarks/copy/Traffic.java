@@ -125,9 +125,10 @@ public final class Traffic implements AutoCloseable {
         }
     }
 
-    /** Skips a node that is down, as a Service does. Its crash may be what failed the request on another node. */
+    /** Skips a node that does not listen, because its crash may be what failed the request on another node. */
     private byte @Nullable [] callAfter(int door, byte[][] command) throws IOException, InterruptedException {
         Door next = doors.get((door + 1) % doors.size());
-        return (next.isListening() ? next : doors.get((door + 2) % doors.size())).call(command);
+        boolean skips = doors.size() > 2 && !next.isListening();
+        return (skips ? doors.get((door + 2) % doors.size()) : next).call(command);
     }
 }
