@@ -24,7 +24,7 @@ class MetricsPageIT extends OnRealNodes {
     private static final Pattern HELP = Pattern.compile("# HELP (\\S+) (.*)");
     private static final Pattern TYPE = Pattern.compile("# TYPE (\\S+) (.*)");
     private static final Pattern SAMPLE = Pattern.compile("([a-z_]+?)(_bucket|_sum|_count)?(\\{(.*)})? .*");
-    private static final Pattern LABEL = Pattern.compile("([a-z]+)=\"");
+    private static final Pattern LABEL = Pattern.compile("([a-z_]+)=\"");
 
     private static final String OWN_HEAD = """
             # Metrics of a node
