@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,24 +25,29 @@ class TrafficRetryTest {
     private static final String LOOPBACK = "127.0.0.1";
 
     private final Vertx vertx = Vertx.vertx();
+    private final Socket unused = new Socket();
+    private final AtomicLong replies = new AtomicLong();
 
     @AfterEach
-    void closeNodes() {
+    void closeNodes() throws IOException {
+        unused.close();
         vertx.close().await();
     }
 
     @Test
     void aRetrySkipsANodeThatIsDown() throws IOException {
-        try (var unused = new Socket()) {
-            // A bound port that does not listen refuses connections, and nothing else can take it.
-            unused.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
-            var down = SocketAddress.inetSocketAddress(unused.getLocalPort(), LOOPBACK);
+        Traffic.Counts counts = sendTo(List.of(node("-TRYAGAIN"), nodeThatIsDown(), node("+OK")));
 
-            Traffic.Counts counts = sendTo(List.of(node("-TRYAGAIN"), down, node("+OK")));
+        assertThat(counts.retried()).isPositive();
+        assertThat(counts.failed()).isZero();
+    }
 
-            assertThat(counts.retried()).isPositive();
-            assertThat(counts.failed()).isZero();
-        }
+    @Test
+    void aRetryNeverReturnsToTheNodeThatFailed() throws IOException {
+        Traffic.Counts counts = sendTo(List.of(node("-TRYAGAIN"), nodeThatIsDown()));
+
+        // Of each request's two tries, one goes to either node.
+        assertThat(replies).hasValue(counts.requests());
     }
 
     @Test
@@ -61,9 +67,18 @@ class TrafficRetryTest {
         return traffic.counts();
     }
 
+    /** A bound port that does not listen refuses connections, and nothing else can take it. */
+    private SocketAddress nodeThatIsDown() throws IOException {
+        unused.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
+        return SocketAddress.inetSocketAddress(unused.getLocalPort(), LOOPBACK);
+    }
+
     private SocketAddress node(String reply) {
         NetServer server = vertx.createNetServer()
-                .connectHandler(socket -> socket.handler(_ -> socket.write(reply + "\r\n")))
+                .connectHandler(socket -> socket.handler(_ -> {
+                    replies.incrementAndGet();
+                    socket.write(reply + "\r\n");
+                }))
                 .listen(0, LOOPBACK)
                 .await();
         return SocketAddress.inetSocketAddress(server.actualPort(), LOOPBACK);
