@@ -9,15 +9,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 
 /** Runs {@code ./kvorum demo}. It only sends load and kills a process; the operator does all else. */
 @Command(name = "demo", hidden = true)
 public final class Demo implements Callable<Integer> {
-
-    /** Leaves enough of five minutes to read the keys back and to clean up. */
-    private static final Duration LONGEST = Duration.ofSeconds(260);
 
     private static final Duration TIME_TO_LOOK = Duration.ofSeconds(10);
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
@@ -37,7 +34,8 @@ public final class Demo implements Callable<Integer> {
         try {
             play(tour, first);
         } catch (TimeoutException late) {
-            say("Timed out waiting for " + late.getMessage() + ". Is this computer busy?");
+            say("Timed out waiting for " + late.getMessage() + ": the cluster made no progress for "
+                    + Watchdog.LIMIT.toSeconds() + " s. Is this computer busy?");
             isComplete = false;
         }
         Visitors.Tally tally = visitors.leave(first.getFirst().door());
@@ -66,7 +64,7 @@ public final class Demo implements Callable<Integer> {
         Pause.of(TIME_TO_LOOK);
         say("The load rises to " + RUSH_PER_SECOND + " requests per second.");
         visitors.send(first, RUSH_PER_SECOND);
-        await("six nodes", () -> restsAt(tour, 6));
+        await(tour, "six nodes", status -> restsAt(status, 6));
         say("The cluster has scaled out to six nodes.");
         List<Tour.Node> all = tour.readyNodes();
         visitors.send(all, RUSH_PER_SECOND);
@@ -74,7 +72,7 @@ public final class Demo implements Callable<Integer> {
         kill(tour, all.getLast());
         say("The load falls to " + CALM_PER_SECOND + " requests per second.");
         visitors.send(first, CALM_PER_SECOND);
-        await("three nodes", () -> restsAt(tour, 3));
+        await(tour, "three nodes", status -> restsAt(status, 3));
         say("The cluster has scaled in to three nodes.");
     }
 
@@ -82,7 +80,7 @@ public final class Demo implements Callable<Integer> {
         say("Killing " + victim.name() + " with SIGKILL.");
         ProcessHandle.of(victim.pid()).orElseThrow().destroyForcibly();
         Pause.of(TIME_TO_LOOK);
-        await(victim.name(), () -> restsAt(tour, 6) && isBack(tour, victim));
+        await(tour, victim.name(), status -> restsAt(status, 6) && isBack(tour, victim));
         say(victim.name() + " has restarted and is ready.");
     }
 
@@ -91,8 +89,7 @@ public final class Demo implements Callable<Integer> {
     }
 
     /** Also tells what the autoscaler has decided since the last look. */
-    private boolean restsAt(Tour tour, int nodes) {
-        JsonObject status = tour.status();
+    private boolean restsAt(JsonObject status, int nodes) {
         JsonObject autoscaler = status.getJsonObject("autoscaler", new JsonObject());
         String reason = autoscaler.getString("reason", decision);
         if (!reason.equals(decision)) {
@@ -104,9 +101,10 @@ public final class Demo implements Callable<Integer> {
                 && status.getInteger("readyReplicas", 0) == nodes;
     }
 
-    private void await(String what, BooleanSupplier isThere) throws TimeoutException {
-        while (!isThere.getAsBoolean()) {
-            if (elapsed().compareTo(LONGEST) > 0) {
+    private void await(Tour tour, String what, Predicate<JsonObject> isThere) throws TimeoutException {
+        var watchdog = new Watchdog();
+        for (JsonObject status = tour.status(); !isThere.test(status); status = tour.status()) {
+            if (watchdog.isStuck(elapsed(), status)) {
                 throw new TimeoutException(what);
             }
             Pause.of(BETWEEN_LOOKS);
