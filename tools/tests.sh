@@ -2,13 +2,13 @@
 # The part of the launcher that runs tests. ./kvorum reads it, and lends it its functions and variables.
 # shellcheck disable=SC2154
 
-# Where the test class of "Class#method" lives, as a module.
-module_of_test() {
+# The modules that have the test class of "Class#method", separated by commas.
+modules_of_test() {
   class=${1%%#*}
-  found=$(find "$home" -path '*/src/test/java/*' -name "${class##*.}.java" -print | head -n 1)
+  found=$(cd "$home" && find . \( -name target -o -name '.?*' \) -prune -o \
+    -path '*/src/test/java/*' -name "${class##*.}.java" -print)
   [ -n "$found" ] || misuse "unknown test class '$class'"
-  found=${found#"$home/"}
-  printf '%s' "${found%%/src/test/*}"
+  printf '%s\n' "$found" | sed -e 's:^\./::' -e 's:/src/test/.*::' | sort -u | tr '\n' , | sed 's/,$//'
 }
 
 # cases_with COMMAND PATTERN: each test of the last run whose report has a matching line, as "Class#method<TAB>reason"
@@ -76,7 +76,7 @@ test_all() {
       --slow) set='-Pslow test' ;;
       -*) options="$options $argument" ;;
       *)
-        module=$(module_of_test "$argument")
+        module=$(modules_of_test "$argument")
         modules=${modules:+$modules,}$module
         classes=${classes:+$classes,}$argument
         ;;

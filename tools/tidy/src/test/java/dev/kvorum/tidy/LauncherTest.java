@@ -298,6 +298,16 @@ class LauncherTest {
     }
 
     @Test
+    void classesOfOneNameRunInAllTheirModules() throws Exception {
+        for (String module : List.of("operator", "kv-node/core", "target/copy/operator")) {
+            Path tests = Files.createDirectories(checkout.resolve(module + "/src/test/java/dev"));
+            Files.writeString(tests.resolve("RingTest.java"), "class RingTest {}");
+        }
+        run("test", "RingTest");
+        assertThat(mavenCalls().getLast()).contains("-pl kv-node/core,operator -am -Dtest=RingTest");
+    }
+
+    @Test
     void aTestThatDoesNotExistIsMisuse() throws Exception {
         Outcome outcome = run("test", "NoSuchTest");
         assertThat(outcome.code()).isEqualTo(2);
