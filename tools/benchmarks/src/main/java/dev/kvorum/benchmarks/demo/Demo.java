@@ -1,6 +1,8 @@
 package dev.kvorum.benchmarks.demo;
 
 import dev.kvorum.testkit.Pause;
+import dev.kvorum.testkit.StallDetector;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +37,7 @@ public final class Demo implements Callable<Integer> {
             play(tour, first);
         } catch (TimeoutException late) {
             say("Timed out waiting for " + late.getMessage() + ": the cluster made no progress for "
-                    + Watchdog.LIMIT.toSeconds() + " s. Is this computer busy?");
+                    + StallDetector.MAX_STALL.toSeconds() + " s. Is this computer busy?");
             isComplete = false;
         }
         Visitors.Tally tally = visitors.leave(first.getFirst().door());
@@ -102,12 +104,22 @@ public final class Demo implements Callable<Integer> {
     }
 
     private void await(Tour tour, String what, Predicate<JsonObject> isThere) throws TimeoutException {
-        var watchdog = new Watchdog();
+        var progress = new StallDetector(System::nanoTime);
         for (JsonObject status = tour.status(); !isThere.test(status); status = tour.status()) {
-            if (watchdog.isStuck(elapsed(), status)) {
+            noteState(progress, status);
+            if (progress.hasStalled()) {
                 throw new TimeoutException(what);
             }
             Pause.of(BETWEEN_LOOKS);
+        }
+    }
+
+    private static void noteState(StallDetector progress, JsonObject status) {
+        progress.note("nodes " + status.getValue("readyReplicas") + "/" + status.getValue("replicas"));
+        progress.note("moves " + status.getJsonObject("ring", JsonObject.of()).getValue("movesRemaining"));
+        for (Object item : status.getJsonArray("conditions", JsonArray.of())) {
+            JsonObject condition = (JsonObject) item;
+            progress.note("condition " + condition.getString("type") + " " + condition.getString("reason"));
         }
     }
 

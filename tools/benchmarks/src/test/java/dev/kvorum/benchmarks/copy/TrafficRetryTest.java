@@ -67,9 +67,11 @@ class TrafficRetryTest {
         return traffic.counts();
     }
 
-    /** A bound port that does not listen refuses connections, and nothing else can take it. */
+    /** The port of a client refuses connections, and nothing else can take it. */
     private SocketAddress nodeThatIsDown() throws IOException {
-        unused.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
+        InetAddress loopback = InetAddress.ofLiteral(LOOPBACK);
+        unused.bind(new InetSocketAddress(loopback, 0));
+        unused.connect(new InetSocketAddress(loopback, node("+OK").port()));
         return SocketAddress.inetSocketAddress(unused.getLocalPort(), LOOPBACK);
     }
 

@@ -9,6 +9,7 @@ import dev.kvorum.local.kubelet.Children.Child;
 import dev.kvorum.local.objects.Conditions;
 import dev.kvorum.local.objects.Meta;
 import dev.kvorum.testkit.Shell;
+import dev.kvorum.testkit.StallDetector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,7 +35,7 @@ final class Up {
     Up(Home home, @Nullable Manifest given) {
         this.given = given;
         this.home = home;
-        this.api = new ApiClient(home, Patience.MAX_STALL);
+        this.api = new ApiClient(home, StallDetector.MAX_STALL);
     }
 
     int run() throws IOException, InterruptedException {
