@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * A Java program of this checkout, node or operator, with its JVM settings. The build stores a class data sharing (CDS)
- * archive beside the jar, which halves the time to start. If the archive belongs to another build or JDK, the JVM
+ * archive beside the jar, which shortens the JVM's start. If the archive belongs to another build or JDK, the JVM
  * notices that and starts without it.
  *
  * @param jar the jar that the build produced
