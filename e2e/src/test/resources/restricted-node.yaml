@@ -16,7 +16,7 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
   - name: kv-node
-    image: kvorum/kv-node:0.4.0
+    image: kvorum/kv-node:0.5.0
     imagePullPolicy: IfNotPresent
     resources: {requests: {cpu: 50m, memory: 256Mi}, limits: {memory: 640Mi}}
     readinessProbe: {httpGet: {path: /health/started, port: 9600}, periodSeconds: 1}

@@ -8,11 +8,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -56,11 +56,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 spec:
   maxUnavailable: 1
   # An unhealthy operator may always be evicted, so that it never blocks a drain.
@@ -79,11 +79,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 automountServiceAccountToken: false
 ---
 # Source: kvorum-operator/templates/rbac.yaml
@@ -94,11 +94,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 rules:
 - apiGroups: [kvorum.dev]
   resources: [kvclusters, kvusers, kvrestores]
@@ -166,11 +166,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
@@ -189,11 +189,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 rules:
 - apiGroups: [coordination.k8s.io]
   resources: [leases]
@@ -212,11 +212,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: Role
@@ -235,11 +235,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 spec:
   type: ClusterIP
   selector:
@@ -257,11 +257,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 spec:
   replicas: 2
   revisionHistoryLimit: 3
@@ -304,7 +304,7 @@ spec:
                   app.kubernetes.io/instance: kvorum-operator
       containers:
       - name: operator
-        image: kvorum/operator:0.4.0
+        image: kvorum/operator:0.5.0
         imagePullPolicy: IfNotPresent
         env:
         - name: POD_NAME
@@ -312,7 +312,7 @@ spec:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: KVORUM_OPERATOR_NODE_IMAGE
-          value: kvorum/kv-node:0.4.0
+          value: kvorum/kv-node:0.5.0
         - name: KVORUM_OPERATOR_LEADER_ELECTION
           value: "true"
         - name: KVORUM_OPERATOR_LEASE_NAME

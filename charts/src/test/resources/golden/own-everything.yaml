@@ -8,11 +8,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 spec:
   podSelector:
     matchLabels:
@@ -56,11 +56,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 spec:
   type: ClusterIP
   selector:
@@ -78,11 +78,11 @@ metadata:
   labels:
     app.kubernetes.io/name: kvorum-operator
     app.kubernetes.io/instance: kvorum-operator
-    app.kubernetes.io/version: "0.4.0"
+    app.kubernetes.io/version: "0.5.0"
     app.kubernetes.io/component: operator
     app.kubernetes.io/part-of: kvorum
     app.kubernetes.io/managed-by: Helm
-    helm.sh/chart: kvorum-operator-0.4.0
+    helm.sh/chart: kvorum-operator-0.5.0
 spec:
   replicas: 3
   revisionHistoryLimit: 3
@@ -129,7 +129,7 @@ spec:
         nodeAffinity: {}
       containers:
       - name: operator
-        image: registry.example.org:5000/kvorum/operator:0.4.0-rc.1
+        image: registry.example.org:5000/kvorum/operator:0.5.0-rc.1
         imagePullPolicy: Always
         env:
         - name: POD_NAME
@@ -137,7 +137,7 @@ spec:
         - name: POD_NAMESPACE
           valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
         - name: KVORUM_OPERATOR_NODE_IMAGE
-          value: registry.example.org:5000/kvorum/kv-node:0.4.0-rc.1
+          value: registry.example.org:5000/kvorum/kv-node:0.5.0-rc.1
         - name: KVORUM_OPERATOR_LEADER_ELECTION
           value: "true"
         - name: KVORUM_OPERATOR_LEASE_NAME

@@ -1,7 +1,7 @@
 # Where a platform team brings its own account, roles, definition, registry and hosts.
-image: {repository: registry.example.org:5000/kvorum/operator, tag: 0.4.0-rc.1, pullPolicy: Always}
+image: {repository: registry.example.org:5000/kvorum/operator, tag: 0.5.0-rc.1, pullPolicy: Always}
 imagePullSecrets: [{name: registry}, mirror]
-nodeImage: registry.example.org:5000/kvorum/kv-node:0.4.0-rc.1
+nodeImage: registry.example.org:5000/kvorum/kv-node:0.5.0-rc.1
 replicas: 3
 fullnameOverride: kv
 crds: {install: false}

@@ -36,7 +36,7 @@ class StandaloneE2E {
 
     @Test
     void oneContainerServesAnApplicationOnMappedPorts() {
-        try (GenericContainer<?> kvorum = new GenericContainer<>("kvorum/kv-node:0.4.0")) {
+        try (GenericContainer<?> kvorum = new GenericContainer<>("kvorum/kv-node:0.5.0")) {
             kvorum.withEnv("KVORUM_STANDALONE", "true")
                     .withEnv("KVORUM_BUCKETS", "shop,orders")
                     .withExposedPorts(6379, 8080, 9600)

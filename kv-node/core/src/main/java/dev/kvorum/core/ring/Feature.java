@@ -117,10 +117,13 @@ public enum Feature {
     DEFERRED_SYNCS(21),
 
     /** Nodes record their changes for a continuous backup, and a restore may name a point in time. */
-    CHANGE_LOG(22);
+    CHANGE_LOG(22),
+
+    /** A bucket may be marked as created for a user, which keeps anonymous clients out of it. */
+    PRIVATE_BUCKETS(23);
 
     /** The highest feature level that this build supports. */
-    public static final int KNOWN_LEVEL = 22;
+    public static final int KNOWN_LEVEL = 23;
 
     /** The first level at which a node can report that it has finished copying or deleting a shard's data. */
     public static final int REBUILDS_LEVEL = 2;
