@@ -167,7 +167,9 @@ final class FoundingDocument {
 
     /** An older release would take a document with the newer fields of buckets for damage. */
     private void raiseFormatFor(Bootstrap document) throws IOException {
-        if (document.neededLevel() >= Feature.SHARDED_DATABASES.level()) {
+        if (document.neededLevel() >= Feature.PRIVATE_BUCKETS.level()) {
+            storage.upkeep().raiseFormat(IdentityFile.PRIVATE_BUCKETS);
+        } else if (document.neededLevel() >= Feature.SHARDED_DATABASES.level()) {
             storage.upkeep().raiseFormat(IdentityFile.SHARDED_DATABASES);
         } else if (document.neededLevel() >= Feature.CROSS_SLOT.level()) {
             storage.upkeep().raiseFormat(IdentityFile.CROSS_SLOT);

@@ -35,7 +35,9 @@ final class VolumeFormat {
      * number is on disk. Called before a state with them is stored, and before the lanes hear of it.
      */
     void before(Set<Feature> features) {
-        if (features.contains(Feature.CHANGE_LOG)) {
+        if (features.contains(Feature.PRIVATE_BUCKETS)) {
+            raiseTo(IdentityFile.PRIVATE_BUCKETS);
+        } else if (features.contains(Feature.CHANGE_LOG)) {
             raiseTo(IdentityFile.CHANGE_LOG);
         } else if (features.contains(Feature.RENEWALS)) {
             raiseTo(IdentityFile.RENEWALS);

@@ -57,8 +57,11 @@ public final class IdentityFile {
     /** The authority's state may have a change log, and journals and votes may name its intervals. */
     public static final int CHANGE_LOG = 16;
 
+    /** The format of feature level 23, whose authority may have private buckets. */
+    public static final int PRIVATE_BUCKETS = 17;
+
     /** The newest format of the volume that this release knows. */
-    public static final int FORMAT = CHANGE_LOG;
+    public static final int FORMAT = PRIVATE_BUCKETS;
 
     /** The format of a new volume. It is raised only when the cluster uses features that need a later one. */
     private static final int FIRST = 1;
