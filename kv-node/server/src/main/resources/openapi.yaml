@@ -429,6 +429,7 @@ components:
       required: [buckets]
       properties:
         buckets: {type: array, items: {$ref: '#/components/schemas/Bucket'}}
+        defaultBucket: {type: string, description: The bucket in which a Redis client with these credentials begins.}
     Ring:
       type: object
       properties:

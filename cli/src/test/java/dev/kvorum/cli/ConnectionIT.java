@@ -52,6 +52,55 @@ final class ConnectionIT {
     }
 
     @Test
+    void aNewClusterIsEnteredAsItsFirstUserUnlessOthersHaveOtherBuckets() throws Exception {
+        String user = "{'metadata':{'name':'%s'},'spec':{'cluster':{'name':'demo'},'defaultBucket':'%s'}}";
+        kube.has("kvclusters_demo", "{'spec':{}}");
+        kube.has("kvusers", "{'items':[" + user.formatted("demo-app", "default") + "]}");
+        kube.has("secrets_demo-keys.forbidden", "");
+        String ca = Files.readString(directory.resolve("ca.crt"));
+        kube.hasSecret(
+                "demo-app-kvuser",
+                Map.of(
+                        "username", "app",
+                        "password", FakeKubernetes.PASSWORD,
+                        "host", "demo-kv.shop.svc",
+                        "ssl", "true",
+                        "ca.crt", ca));
+        kube.answers.put("GET /v1/buckets", "200 {'buckets':[{'name':'default'}],'defaultBucket':'default'}");
+        kube.answers.put("GET /v1/buckets/default/keys/k", "200 v");
+
+        assertThat(kube.run("get k")).isEqualTo(new Run(0, "v\n", "Using the bucket default as the user app.\n"));
+
+        kube.has(
+                "kvusers",
+                "{'items':[" + user.formatted("demo-app", "default") + "," + user.formatted("shop", "carts") + "]}");
+        assertThat(kube.run("get k").err()).contains("--user demo-app", "--user shop");
+        assertThat(kube.run("get k -b default").out()).isEqualTo("v\n");
+        kube.has("kvusers.forbidden", "");
+        assertThat(kube.run("get k").out()).isEqualTo("v\n");
+    }
+
+    @Test
+    void theNodeNamesAUsersBucketAndWithAnOlderNodeNoneIsGuessed() throws Exception {
+        String buckets = "200 {'buckets':[{'name':'default'},{'name':'carts'},{'name':'orders'}]%s}";
+        kube.answers.put("GET /v1/buckets", buckets.formatted(",'defaultBucket':'carts'"));
+        assertThat(kube.run("del k -u app").err()).contains("bucket carts");
+
+        kube.answers.put("GET /v1/buckets", buckets.formatted(""));
+        Run unknown = kube.run("del k -u app");
+        assertThat(unknown.code()).isEqualTo(2);
+        assertThat(unknown.err()).contains("--bucket", "default, carts, orders");
+
+        kube.has(
+                "kvusers",
+                "{'items':[{'metadata':{'name':'app'},'spec':{'cluster':'demo'},'status':{'redisBucket':'orders'}}]}");
+        assertThat(kube.run("del k -u app").code()).isZero();
+        assertThat(kube.requests)
+                .filteredOn(request -> request.contains("DELETE"))
+                .containsExactly("demo-0 DELETE /v1/buckets/carts/keys/k", "demo-0 DELETE /v1/buckets/orders/keys/k");
+    }
+
+    @Test
     void aCertificateForAnotherNameGetsNoPassword() throws Exception {
         kube.close();
         kube = new FakeKubernetes(directory, "*.other-nodes.shop.svc");

@@ -21,14 +21,16 @@ abstract class BucketCommand extends Subcommand {
     @Option(
             names = {"-b", "--bucket"},
             paramLabel = "NAME",
-            description = "The bucket, or NAME:N for a database of a Redis bucket. Default: the user's only bucket, or"
-                    + " its KVUser's default bucket (not with --server), or the bucket 'default'.")
+            description = "The bucket, or NAME:N for a database of a Redis bucket. Default: the one that a Redis"
+                    + " client with the same credentials uses.")
     @Nullable
     String bucket;
 
     final String bucket() {
         if (bucket == null) {
             bucket = connection().defaultBucket();
+            String user = connection().login().user();
+            terminal().note("Using the bucket " + bucket + (user.isEmpty() ? "" : " as the user " + user) + ".");
         }
         return bucket;
     }

@@ -111,6 +111,11 @@ final class Addresses implements Route {
     }
 
     @Override
+    public boolean hasCertificate() {
+        return given.hasCertificate();
+    }
+
+    @Override
     public String authorization(Port port) {
         String bearer = port == Port.ADMIN ? given.bearer("") : "";
         return bearer.isEmpty() ? login().authorization() : bearer;

@@ -1,7 +1,6 @@
 package dev.kvorum.cli.connection;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.kvorum.cli.kube.Kind;
 import dev.kvorum.cli.kube.Resources;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
@@ -89,21 +88,9 @@ public final class Connection implements AutoCloseable {
         return route.loginAdvice(Port.RESP);
     }
 
-    /** The bucket for a command that names none: the KVUser's default, the user's only one, or {@code default}. */
+    /** The bucket for a command that names none. Fails if that is ambiguous. */
     public String defaultBucket() {
-        if (login().password().isEmpty()) {
-            return "default";
-        }
-        List<String> usable = send(Request.door("GET", "/v1/buckets")).json().findValuesAsText("name");
-        return usable.size() == 1
-                ? usable.getFirst()
-                : resources().stream()
-                        .flatMap(all -> all.list(Kind.KVUSERS).stream())
-                        .filter(user -> Resources.nameOf(user).equals(login().user()))
-                        .map(user -> user.at("/spec/defaultBucket")
-                                .asText(user.at("/status/redisBucket").asText("default")))
-                        .findFirst()
-                        .orElse("default");
+        return new DefaultBucket(this, route).find();
     }
 
     /** The names of the present nodes, sorted. Call it before you name a node in a request. */

@@ -36,6 +36,10 @@ final class Given {
         return token.isEmpty() ? "" : "Bearer " + token;
     }
 
+    boolean hasCa() {
+        return !target.ca.isEmpty();
+    }
+
     boolean hasAdminCa() {
         return !target.adminCa.isEmpty();
     }

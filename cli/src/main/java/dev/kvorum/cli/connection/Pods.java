@@ -129,9 +129,20 @@ final class Pods implements Route {
     }
 
     @Override
+    public boolean hasCertificate() {
+        return given.hasCertificate();
+    }
+
+    @Override
+    public boolean presumesUser() {
+        return secrets.presumesUser();
+    }
+
+    @Override
     public String authorization(Port port) {
         String bearer = port == Port.ADMIN ? secrets.bearer() : "";
-        return bearer.isEmpty() ? login().authorization() : bearer;
+        // The first user has no admin role, and its refusal would hide that the token is missing.
+        return bearer.isEmpty() && !(port == Port.ADMIN && presumesUser()) ? login().authorization() : bearer;
     }
 
     @Override

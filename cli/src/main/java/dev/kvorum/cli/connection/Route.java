@@ -19,7 +19,15 @@ sealed interface Route permits Pods, Addresses {
     /** Where to dial an entry or a node. */
     Endpoint endpoint(String node, Port port) throws IOException;
 
+    /** For the APIs on keys. */
     Login login();
+
+    boolean hasCertificate();
+
+    /** Whether the login is that of the cluster's first user, because nobody has named one. */
+    default boolean presumesUser() {
+        return false;
+    }
 
     /** The header {@code Authorization}, or "". */
     String authorization(Port port);

@@ -23,7 +23,7 @@ final class Secrets {
     private final Resources resources;
     private final Given given;
     private final Map<String, Map<String, String>> read = new ConcurrentHashMap<>();
-    private @Nullable Boolean isClosed;
+    private @Nullable JsonNode security;
 
     Secrets(Resources resources, Given given) {
         this.resources = resources;
@@ -32,7 +32,7 @@ final class Secrets {
 
     Login login() {
         Login login = given.login();
-        if (login.user().isEmpty() || !login.password().isEmpty() || given.hasCertificate()) {
+        if ((login.user().isEmpty() && !presumesUser()) || !login.password().isEmpty() || given.hasCertificate()) {
             return login;
         }
         if (binding("password").isEmpty()) {
@@ -43,13 +43,22 @@ final class Secrets {
         return new Login(binding("username"), binding("password"));
     }
 
+    /** Without credentials, a cluster that requires some is entered as the user that the operator has generated. */
+    boolean presumesUser() {
+        return given.login().equals(new Login("", ""))
+                && !given.hasCertificate()
+                && !policy().map(Policy::anonymous)
+                        .orElseGet(() -> security().path("anonymous").asBoolean())
+                && !binding("password").isEmpty();
+    }
+
     String bearer() {
         return given.bearer(entry(resources.name() + "-admin", "token"));
     }
 
     /** Empty for an open cluster, whose nodes may have no keys yet. Kubernetes encrypts the tunnel in any case. */
     Optional<Tls> tls(Port port) {
-        if (!isClosed() && !given.hasCertificate()) {
+        if (!isClosed(port) && !given.hasCertificate()) {
             return Optional.empty();
         }
         String stored = entry(resources.name() + (port == Port.ADMIN ? "-admin" : "-keys"), "ca.crt");
@@ -60,20 +69,38 @@ final class Secrets {
         return Optional.of(given.tls(port, stored.isEmpty() && port != Port.ADMIN ? binding("ca.crt") : stored));
     }
 
-    private synchronized boolean isClosed() {
-        if (isClosed == null) {
-            String policy = entry(resources.name() + "-keys", "policy.yaml");
-            isClosed = policy.isEmpty()
-                    ? isClosedBySpec()
-                    : Policy.parse(policy.getBytes(UTF_8)).isClosed();
-        }
-        return isClosed;
+    private boolean isClosed(Port port) {
+        return policy().map(Policy::isClosed).orElseGet(() -> seemsClosed(port));
     }
 
-    private boolean isClosedBySpec() {
-        JsonNode security = resources.cluster().at("/spec/security");
-        return Json.text(security, "tls").equals("Required")
-                || !security.path("anonymous").asBoolean(true);
+    /** A spec that says nothing may be that of an open cluster or of a closed one. */
+    private boolean seemsClosed(Port port) {
+        return Json.text(security(), "tls").equals("Required")
+                || !security().path("anonymous").asBoolean(true)
+                || (port == Port.ADMIN
+                        ? given.hasAdminCa() || (security().isMissingNode() && hasFirstUser())
+                        : given.hasCa() || binding("ssl").equals("true"));
+    }
+
+    private boolean hasFirstUser() {
+        return !entry(firstUser() + "-kvuser", "password").isEmpty();
+    }
+
+    private String firstUser() {
+        return resources.name() + "-app";
+    }
+
+    private Optional<Policy> policy() {
+        return Optional.of(entry(resources.name() + "-keys", "policy.yaml"))
+                .filter(text -> !text.isEmpty())
+                .map(text -> Policy.parse(text.getBytes(UTF_8)));
+    }
+
+    private synchronized JsonNode security() {
+        if (security == null) {
+            security = resources.cluster().at("/spec/security");
+        }
+        return security;
     }
 
     String advice(Port port) {
@@ -96,7 +123,7 @@ final class Secrets {
     }
 
     private String binding(String key) {
-        String secret = given.login().user() + "-kvuser";
+        String secret = Given.or(given.login().user(), firstUser()) + "-kvuser";
         boolean isOurs = secret.matches("[a-z0-9][-a-z0-9]*")
                 && entry(secret, "host").startsWith(resources.name() + "-kv." + resources.namespace() + ".");
         return isOurs ? entry(secret, key) : "";
@@ -110,7 +137,7 @@ final class Secrets {
         try {
             return resources.secret(secret);
         } catch (FailedException e) {
-            if (FailedException.describe(e).contains("(Forbidden)")) {
+            if (Resources.isForbidden(e)) {
                 return Map.of();
             }
             throw e;

@@ -49,8 +49,20 @@ public record Resources(KubeApi api, String namespace, String name) {
                         >= object.at("/metadata/generation").asLong();
     }
 
+    /** Whether Kubernetes has refused for lack of a permission. */
+    public static boolean isForbidden(FailedException failure) {
+        return FailedException.describe(failure).contains("(Forbidden)");
+    }
+
     public JsonNode cluster() {
         return require(Kind.KVCLUSTERS, name);
+    }
+
+    /** For after a request to the operator: fails if it will not act on it. */
+    public void requireUnpaused() {
+        if (cluster().at("/spec/paused").asBoolean()) {
+            throw new FailedException("the request is stored, but nothing happens until spec.paused is false");
+        }
     }
 
     public Optional<JsonNode> get(Kind kind, String object) {

@@ -59,7 +59,7 @@ class TransferIT extends OnServers {
                             List.of(Words.of("SET", key(i), value(i))
                                     .and(i % 2 == 0 ? List.of("PXAT", FAR_MS + i) : List.of())),
                             _ -> {}));
-            measure("import", "--from", REDIS, "--bucket", "first");
+            measure("import", "--from", REDIS + "/0", "--bucket", "first");
             measure("export", "--bucket", "first", "--to", "all.jsonl");
             measure("import", "--from", "all.jsonl", "--bucket", "second");
             forAllKeys(
@@ -162,10 +162,11 @@ class TransferIT extends OnServers {
 
     @Test
     void singleKeysAreWrittenListedWatchedAndDeleted() {
-        assertThat(run("put", "-a/b +", "-north")).isEqualTo(new Run(0, "", ""));
+        assertThat(run("put", "-a/b +", "-north")).isEqualTo(new Run(0, "", "Using the bucket default.\n"));
         assertThat(run("get", "-a/b +").out()).isEqualTo("-north\n");
         assertThat(run("del", "-a/b +").code()).isZero();
-        assertThat(run("get", "-a/b +")).isEqualTo(new Run(1, "", "kvorum: no value under -a/b +\n"));
+        assertThat(run("get", "-a/b +"))
+                .isEqualTo(new Run(1, "", "Using the bucket default.\nkvorum: no value under -a/b +\n"));
         assertThat(run("put", "one\n1", "\033[2J", "-b", "led").code()).isZero();
         assertThat(run("scan", "--prefix", "one", "-b", "led").out()).isEqualTo("one\\x0a1\n");
         assertThat(run("watch", "one\n1", "--limit", "1", "-b", "led").out()).isEqualTo("put\tone\\x0a1\t\\x1b[2J\n");

@@ -26,6 +26,7 @@ import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -146,7 +147,10 @@ final class HttpRequests {
                 .toList();
         JsonText json = new JsonText().beginObject().name("buckets");
         RingJson.buckets(shown, json);
-        return json.endObject().toBytes();
+        String own = user == null
+                ? Objects.requireNonNull(founded.database(0)).name()
+                : user.rights().defaultBucket();
+        return json.field("defaultBucket", own).endObject().toBytes();
     }
 
     private CurrentRing founded() {

@@ -318,7 +318,7 @@ class HttpDoorIT extends HttpTalk {
                         + "\"conflict\":\"siblings\",\"read\":\"quorum\",\"write\":"
                         + "\"quorum\",\"sloppy\":false},{\"name\":\"orders\",\"mode\":\"quorum\","
                         + "\"conflict\":\"siblings\",\"read\":"
-                        + "\"quorum\",\"write\":\"quorum\",\"sloppy\":false}]}");
+                        + "\"quorum\",\"write\":\"quorum\",\"sloppy\":false}],\"defaultBucket\":\"default\"}");
         assertThat(get("/v1/ring").body())
                 .startsWith("{\"clusterId\":\"cluster-1\",\"epoch\":1,\"hash\":\"")
                 .contains("\"table\":[{\"shard\":0,\"epoch\":1,\"replicas\":[\"abcd0000");

@@ -133,7 +133,9 @@ class HttpRightsIT extends HttpTalk {
         assertThat(call(HttpRoute.PUT_VALUE, bearer("shop"))).containsOnly(200);
         assertThat(get(KEYS + "/eu:1").body()).isEqualTo("1");
         assertThat(call(HttpRoute.GET_VALUE)).containsOnly(404);
-        assertThat(get("/v1/buckets", bearer("shop")).body()).contains("orders").doesNotContain("default");
+        assertThat(get("/v1/buckets", bearer("shop")).body())
+                .endsWith("\"defaultBucket\":\"orders\"}")
+                .doesNotContain("\"default\"");
         assertProblem(get("/v1/buckets/none/keys/k", bearer("shop")), 403, "forbidden", "");
         fixture.node.users(WebUsers.one("shop", Rights.on("later")));
         assertProblem(get("/api/v1/getValue?key=k", bearer("shop")), 404, "bucket_unknown", "");
