@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,89 @@ final class CommandsIT {
         Run stale = kube.run("status");
         assertThat(stale.code()).isEqualTo(1);
         assertThat(stale.out()).contains("is not ready", "demo-1 does not answer", "not reported by all nodes");
+    }
+
+    @Test
+    void statusFailsIfANodeIsSilentOrInTroubleAlthoughTheConditionsAreGood() throws Exception {
+        kube.answers.put("demo-1 GET /admin/v1/node", "200 {'name':'demo-1','state':'ready','full':true}");
+        assertThat(kube.run("status").code()).isOne();
+
+        Files.delete(directory.resolve("demo-1.port"));
+        Run silent = kube.run("status");
+        assertThat(silent.code()).isOne();
+        assertThat(silent.out()).startsWith("shop/demo is ready, but 1 of 2 nodes");
+    }
+
+    @Test
+    void aListOfBucketsWithoutItsSizesFailsUnlessTheNodesAreTooOld() {
+        kube.answers.put("GET /admin/v1/node", "200 {'buckets':[{'name':'shop'}]}");
+        kube.answers.put("GET /admin/v1/sizes", "404 {}");
+        assertThat(kube.run("bucket list").code()).isZero();
+
+        kube.answers.put("GET /admin/v1/sizes", "503 {'detail':'it is overloaded'}");
+        Run partial = kube.run("bucket list");
+        assertThat(partial.code()).isOne();
+        assertThat(partial.out()).contains("shop");
+        assertThat(partial.err()).contains("it is overloaded");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "restart",
+                "replace demo-0 --yes",
+                "approve ab12",
+                "keys replace-peer-key",
+                "keys renew-certificate",
+                "keys replace-ca",
+                "user rotate app",
+                "user delete app"
+            })
+    void aRequestToThePausedOperatorIsStoredAndFails(String line) throws Exception {
+        kube.has("persistentvolumeclaims", "{'items':[{'metadata':{'name':'data-demo-0'}}]}");
+        kube.has("kvusers_app", "{'spec':{'cluster':'demo'}}");
+        kube.has(
+                "kvclusters_demo",
+                "{'spec':{'paused':true},'status':{'conditions':[{'type':'ScalingLimited',"
+                        + "'message':'kvorum.dev/approved-plan=ab12` approves the change'}]}}");
+
+        Run run = kube.run(line);
+
+        assertThat(run.code()).isOne();
+        assertThat(run.err()).contains("spec.paused");
+        assertThat(kube.written()).isNotEmpty();
+    }
+
+    @Test
+    void aUserIsRotatedAndDeletedOnlyOnceTheOperatorHasDoneIt() throws Exception {
+        kube.has("kvusers_app", "{'spec':{'cluster':'demo'}}");
+        kube.willHave("secrets_app-kvuser", "{'data':{'password':'bmV3'}}");
+        assertThat(kube.run("user rotate app").out()).contains("has a new password");
+
+        kube.answers.put("GET /admin/v1/users", "200 {'users':[{'name':'app'}]}");
+        var deleting = CompletableFuture.supplyAsync(() -> kube.run("user delete app"), Thread::startVirtualThread);
+        Awaitility.await().until(() -> deleting.isDone() || kube.requests.size() >= 2);
+        assertThat(deleting).isNotDone();
+        kube.answers.put("GET /admin/v1/users", "200 {'users':[]}");
+        assertThat(deleting.get().code()).isZero();
+    }
+
+    @Test
+    void watchingAChangeFailsIfItIsCancelled() throws Exception {
+        kube.answers.put("GET /admin/v1/transitions", "200 {'change':{'id':'c1','moves':2}}");
+        kube.answers.put("GET /admin/v1/ring/changes", "200 {'changes':[{'id':'c1','state':'cancelled'}]}");
+        var watching = CompletableFuture.supplyAsync(() -> kube.run("transitions --watch"), Thread::startVirtualThread);
+        Awaitility.await().until(() -> kube.requests.size() >= 2);
+        kube.answers.put("GET /admin/v1/transitions", "200 {}");
+
+        assertThat(watching.get()).returns(1, Run::code).returns("kvorum: change c1 was cancelled\n", Run::err);
+        assertThat(kube.run("transitions --watch").code()).isZero();
+    }
+
+    @Test
+    void spreadingOverNoNodeFails() throws Exception {
+        kube.hasPods();
+        assertThat(kube.run("spread").code()).isOne();
     }
 
     @Test
@@ -147,7 +232,8 @@ final class CommandsIT {
         Path file = directory.resolve("report.zip");
 
         assertThat(Run.of(kube.environment(), "", "report", "--file=" + file).code())
-                .isZero();
+                .as("a log is missing")
+                .isOne();
         assertThat(Run.of(kube.environment(), "", "report", "--file=" + file).err())
                 .contains("exists already");
 

@@ -53,7 +53,7 @@ final class FakeKubernetes implements AutoCloseable {
                 echo $$ >>tunnels
                 for to in 8080 6380 9600; do echo "Forwarding from 127.0.0.1:$port -> $to"; done
                 read -r never ;;
-              *) echo "$*" >>written ;;
+              *) echo "$*" >>written; [ ! -d then ] || { mv then/* .; rmdir then; } ;;
             esac
             """;
 
@@ -90,6 +90,12 @@ final class FakeKubernetes implements AutoCloseable {
 
     void has(String file, String text) throws IOException {
         Files.writeString(directory.resolve(file), text.replace('\'', '"'));
+    }
+
+    /** What the operator makes of the next patch or deletion. */
+    void willHave(String file, String text) throws IOException {
+        Files.createDirectories(directory.resolve("then"));
+        has("then/" + file, text);
     }
 
     void hasCondition(String condition) throws IOException {

@@ -22,6 +22,8 @@ final class MainTest {
                 "plan --replicas 3 a",
                 "transitions --watch --cancel",
                 "keys init directory",
+                "put --bucket shop",
+                "put key --ttl=1h",
                 "ring --server http://u:hush@127.0.0.1",
                 "ring --password hush",
                 "ring --token=hush"

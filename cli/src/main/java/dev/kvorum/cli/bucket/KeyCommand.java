@@ -19,14 +19,19 @@ abstract class KeyCommand extends BucketCommand {
     @Parameters(index = "0", paramLabel = "KEY", description = "The key.")
     String key = "";
 
-    /** Where there are only as many words as parameters, a dash begins no option: {@code put wind -north}. */
+    /**
+     * Where there are only as many words as parameters, a dash begins no option: {@code put wind -north}. The long name
+     * of an option still does, or {@code put key --ttl=1h} would store it as the value.
+     */
     static final class Verbatim implements IParameterPreprocessor {
         @Override
         @SuppressWarnings("JdkObsolete") // The Stack is picocli's.
         public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec none, Map<String, Object> state) {
             if (words.size() == command.positionalParameters().size()
                     && !words.peek().matches("-h|--help|--")
-                    && words.stream().noneMatch(word -> word.startsWith("--file="))) {
+                    && words.stream()
+                            .noneMatch(word -> word.startsWith("--")
+                                    && command.optionsMap().containsKey(word.split("=", 2)[0]))) {
                 words.push("--");
             }
             return false;

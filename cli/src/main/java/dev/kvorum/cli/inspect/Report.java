@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.cli.connection.Answer;
 import dev.kvorum.cli.connection.Connection;
 import dev.kvorum.cli.connection.Request;
 import dev.kvorum.cli.kube.Kind;
 import dev.kvorum.cli.kube.Resources;
+import dev.kvorum.cli.kube.StandInApi;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.Terminal;
@@ -58,9 +60,12 @@ final class Report {
         connection.resources().ifPresent(resources -> {
             KINDS.forEach(kind -> add("resources/" + kind.plural() + ".json", () -> objects(resources, kind)));
             attempt("logs", () -> resources.list(Kind.PODS).forEach(pod -> addLogs(resources, pod)));
-            attempt(
-                    "the operator's logs",
-                    () -> resources.operators(operatorNamespace).forEach(pod -> addLogs(resources, pod)));
+            // The local cluster's operator runs in no pod.
+            if (!(resources.api() instanceof StandInApi)) {
+                attempt(
+                        "the operator's logs",
+                        () -> resources.operators(operatorNamespace).forEach(pod -> addLogs(resources, pod)));
+            }
         });
         connection.each(connection.nodes(), this::addNode, (node, why) -> missing.add("nodes/" + node + ": " + why));
         if (!missing.isEmpty()) {
@@ -109,10 +114,16 @@ final class Report {
         for (String path : DOCUMENTS) {
             add(directory + path.replace('/', '-') + ".json", () -> cleaned(connection.admin(node, path)));
         }
-        add(
-                directory + "metrics.txt",
-                () -> connection.send(node, Request.admin("GET", "/metrics")).text());
+        add(directory + "metrics.txt", () -> metrics(node));
         return directory;
+    }
+
+    private String metrics(String node) {
+        Answer answer = connection.send(node, Request.admin("GET", "/metrics"));
+        if (answer.status() != 200) {
+            throw new FailedException(answer.detail());
+        }
+        return answer.text();
     }
 
     private static String cleaned(JsonNode document) {

@@ -52,6 +52,6 @@ public final class ReportCommand extends ClusterCommand implements Callable<Inte
                 ? ""
                 : " Its missing.txt names " + missing.size() + " parts that could not be collected.";
         terminal().show(result, _ -> "Wrote " + file + "." + lack);
-        return 0;
+        return missing.isEmpty() ? 0 : 1;
     }
 }

@@ -10,14 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Prints an {@link Overview} on one screen. */
-@Command(name = "status", description = "Show a summary of the cluster. Exits with 1 unless it is ready.")
+@Command(name = "status", description = "Show a summary of the cluster. Exits with 1 unless all is well.")
 public final class StatusCommand extends ClusterCommand implements Callable<Integer> {
 
     private static final int MAX_ROWS = 12;
@@ -38,17 +37,27 @@ public final class StatusCommand extends ClusterCommand implements Callable<Inte
     public Integer call() {
         JsonNode status = Overview.of(connection());
         boolean isReady = status.path("ready").asBoolean();
+        List<JsonNode> nodes = Json.items(status, "nodes");
+        long unwell = nodes.stream().filter(node -> !isWell(node)).count();
+        int code = isReady && unwell == 0 ? 0 : 1;
         if (!terminal().isJson()) {
             String name = status.has("name")
                     ? Json.text(status, "namespace") + "/" + Json.text(status, "name")
                     : "The cluster";
+            String doubt = unwell == 0
+                    ? ""
+                    : ", but " + unwell + " of " + nodes.size() + " nodes do not answer or have a problem";
             terminal()
                     .line(
-                            isReady ? Terminal.Tone.GOOD : Terminal.Tone.BAD,
-                            name + (isReady ? " is ready." : " is not ready."));
+                            code == 0 ? Terminal.Tone.GOOD : Terminal.Tone.BAD,
+                            name + (isReady ? " is ready" + doubt + "." : " is not ready."));
         }
         terminal().show(status, this::text);
-        return isReady ? 0 : 1;
+        return code;
+    }
+
+    private static boolean isWell(JsonNode node) {
+        return Json.text(node, "state").equals("ready") && trouble(node).isEmpty();
     }
 
     String text(JsonNode status) {
@@ -80,17 +89,15 @@ public final class StatusCommand extends ClusterCommand implements Callable<Inte
 
     private String nodes(List<JsonNode> nodes) {
         int rows = listsAll ? nodes.size() : MAX_ROWS;
-        Predicate<JsonNode> isWell = node ->
-                Json.text(node, "state").equals("ready") && trouble(node).isEmpty();
         List<JsonNode> shown = nodes.stream()
-                .sorted(Comparator.comparing(isWell::test))
+                .sorted(Comparator.comparing(StatusCommand::isWell))
                 .limit(rows)
                 .toList();
         List<String> titles = List.of("NODE", "ZONE", "STATE", "VERSION", "DATA", "FREE", "REQUESTS/S");
         StringBuilder text = new StringBuilder(Text.table(titles, shown, StatusCommand::row));
         if (shown.size() < nodes.size()) {
             text.append("%d of %d nodes are healthy; --all lists each.%n"
-                    .formatted(nodes.stream().filter(isWell).count(), nodes.size()));
+                    .formatted(nodes.stream().filter(StatusCommand::isWell).count(), nodes.size()));
         }
         shown.stream()
                 .map(StatusCommand::trouble)

@@ -8,6 +8,8 @@ import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -43,13 +45,21 @@ public final class TransitionsCommand extends ClusterCommand implements Runnable
     }
 
     private void watch() {
+        Set<String> seen = new TreeSet<>();
         while (true) {
             JsonNode now = connection().admin("transitions");
             terminal().show(now, ChangeTables::progress);
             if (!now.hasNonNull("change")) {
-                return;
+                break;
             }
+            seen.add(Json.text(now, "change", "id"));
             pause();
+        }
+        for (JsonNode change : Json.items(connection().admin("ring/changes"), "changes")) {
+            if (seen.contains(Json.text(change, "id"))
+                    && Json.text(change, "state").equals("cancelled")) {
+                throw new FailedException("change " + Json.text(change, "id") + " was cancelled");
+            }
         }
     }
 

@@ -34,6 +34,7 @@ public final class ApproveCommand extends Subcommand implements Runnable {
                     "nothing was done; `kvorum approve " + waiting.group(1) + "` approves " + waiting.group(2));
         }
         JsonNode done = resources().annotate(Kind.KVCLUSTERS, resources().name(), "approved-plan", plan);
+        resources().requireUnpaused();
         terminal().show(done, _ -> "Approved " + waiting.group(2));
     }
 }

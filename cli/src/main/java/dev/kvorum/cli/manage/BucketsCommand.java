@@ -7,6 +7,7 @@ import dev.kvorum.cli.frame.Subcommand;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.Text;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,8 @@ public final class BucketsCommand extends Subcommand {
     @Command(description = "List the buckets, with estimates of their keys and sizes.")
     void list() {
         ObjectNode node = connection().admin("node").deepCopy();
-        Map<String, ObjectNode> estimates = BucketEstimates.of(connection(), node);
+        List<String> failures = new ArrayList<>();
+        Map<String, ObjectNode> estimates = BucketEstimates.of(connection(), node, failures::add);
         for (JsonNode bucket : Json.items(node, "buckets")) {
             ((ObjectNode) bucket).setAll(estimates.getOrDefault(Json.text(bucket, "name"), Json.object()));
         }
@@ -33,6 +35,9 @@ public final class BucketsCommand extends Subcommand {
                 .show(
                         node.retain("buckets", "bucketIds"),
                         _ -> Text.table(titles, Json.items(node, "buckets"), bucket -> row(node, bucket)));
+        if (!failures.isEmpty()) {
+            throw new FailedException("the sizes are incomplete: " + String.join("\n", failures));
+        }
     }
 
     private static List<String> row(JsonNode node, JsonNode bucket) {

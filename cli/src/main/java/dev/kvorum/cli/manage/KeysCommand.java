@@ -73,6 +73,7 @@ public final class KeysCommand extends Subcommand {
                         resources().name(),
                         annotation,
                         Instant.now().toString());
+        resources().requireUnpaused();
         terminal().show(done, _ -> effect);
     }
 

@@ -30,6 +30,7 @@ public final class ReplaceCommand extends Subcommand implements Runnable {
             throw new FailedException("nothing was done; with --yes the operator deletes the PVC " + claim);
         }
         JsonNode done = resources().annotate(Kind.PERSISTENTVOLUMECLAIMS, claim, "replace", "true");
+        resources().requireUnpaused();
         terminal()
                 .show(
                         done,

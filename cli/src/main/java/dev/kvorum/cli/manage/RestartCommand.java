@@ -13,12 +13,11 @@ public final class RestartCommand extends ClusterCommand implements Runnable {
 
     @Override
     public void run() {
-        boolean isPaused = resources().cluster().at("/spec/paused").asBoolean();
         ObjectNode patch = Json.object();
         patch.withObject("/spec/pod/annotations")
                 .put("kvorum.dev/restarted-at", Instant.now().toString());
         resources().patch(Kind.KVCLUSTERS, resources().name(), patch);
-        String when = isPaused ? " once spec.paused is false." : "; kvorum status shows the progress.";
-        terminal().show(patch, _ -> "The operator will restart the nodes in turn" + when);
+        resources().requireUnpaused();
+        terminal().show(patch, _ -> "The operator will restart the nodes in turn; kvorum status shows the progress.");
     }
 }

@@ -53,6 +53,8 @@ public final class SpreadCommand extends ClusterCommand implements Runnable {
         terminal().show(document, _ -> table(reports));
         if (!failures.isEmpty()) {
             throw new FailedException(String.join("\n", failures));
+        } else if (reports.isEmpty()) {
+            throw new FailedException("no node is running");
         }
     }
 

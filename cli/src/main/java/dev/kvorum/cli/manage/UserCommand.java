@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -137,9 +138,32 @@ public final class UserCommand extends Subcommand {
         if (!supplied.isEmpty()) {
             throw new FailedException("this password is not generated: change the Secret " + supplied);
         }
+        String secret = name + "-kvuser";
+        String former = resources().secret(secret).getOrDefault("password", "");
         JsonNode done =
                 resources().annotate(Kind.KVUSERS, name, "rotate", Instant.now().toString());
-        terminal().show(done, _ -> "The operator will write a new password to the Secret " + name + "-kvuser.");
+        awaitOperator(
+                "the Secret " + secret + " still has the old password",
+                () -> !resources()
+                        .secret(secret)
+                        .getOrDefault("password", former)
+                        .equals(former));
+        terminal().show(done, _ -> "The Secret " + secret + " has a new password.");
+    }
+
+    private void awaitOperator(String unless, BooleanSupplier isDone) {
+        resources().requireUnpaused();
+        try {
+            for (int looks = 0; !isDone.getAsBoolean(); looks++) {
+                if (looks == MAX_LOOKS) {
+                    throw new FailedException(unless + "; check that the operator is running");
+                }
+                terminal().progress(0, 0, "waiting for the operator");
+                pause();
+            }
+        } catch (FailedException e) {
+            throw new FailedException("the request is stored, but not confirmed: " + e.getMessage(), e);
+        }
     }
 
     @Command(description = "Delete a user.")
@@ -147,7 +171,8 @@ public final class UserCommand extends Subcommand {
         if (connection().resources().isPresent()) {
             JsonNode user = kvUser(name);
             resources().delete(Kind.KVUSERS, name);
-            terminal().show(user, _ -> "The KVUser " + name + " is deleted; the operator will revoke its access.");
+            awaitOperator("the nodes still accept " + name, () -> known(name).isEmpty());
+            terminal().show(user, _ -> "The KVUser " + name + " is deleted, and its access is revoked.");
         } else {
             JsonNode user = unowned(name);
             connection()
