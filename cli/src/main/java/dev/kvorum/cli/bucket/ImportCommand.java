@@ -7,6 +7,8 @@ import dev.kvorum.cli.compare.Verify;
 import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.follow.FeedTrial;
 import dev.kvorum.cli.follow.Follow;
+import dev.kvorum.cli.follow.FormerKeys;
+import dev.kvorum.cli.follow.SinglePass;
 import dev.kvorum.cli.format.FileHints;
 import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.cli.format.PairReader;
@@ -24,6 +26,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -65,8 +68,21 @@ public final class ImportCommand extends TransferCommand {
     @Nullable
     Path cutOver;
 
-    @Option(names = "--prune", description = "With --follow: delete the keys and functions that Redis lacks.")
+    @Option(
+            names = "--quiet-seconds",
+            paramLabel = "N",
+            description = "With --follow: how long Redis must go unwritten at the cut-over. Default: 10 to 60.")
+    @Nullable
+    Integer quietSeconds;
+
+    @Option(names = "--prune", description = "If the bucket has keys: delete the keys and functions that Redis lacks.")
     boolean prunes;
+
+    @Option(names = "--keep", description = "If the bucket has keys: keep those that Redis lacks.")
+    boolean keeps;
+
+    @Option(names = "--live", description = "Without --follow: accept an inexact copy of a Redis that is written.")
+    boolean isLive;
 
     @Option(
             names = "--trust-notifications",
@@ -88,22 +104,31 @@ public final class ImportCommand extends TransferCommand {
     private long readBytes;
     private long fileBytes;
 
-    @Override
-    void transfer(Tally tally) throws IOException {
+    private void checkOptions() {
         boolean migrates = checks || follows || verifies;
         if (migrates
-                && Stream.of(checks, follows, verifies, isDry, progress != null)
+                && Stream.of(checks, follows, verifies, isDry, progress != null, isLive)
                                 .filter(isGiven -> isGiven)
                                 .count()
                         > 1) {
-            throw new MisuseException("give only one of --check, --follow, --verify, --dry-run and --resume");
-        } else if (!follows && (prunes || cutOver != null)) {
-            throw new MisuseException("--cut-over and --prune need --follow");
-        } else if (!follows && trustsNotifications) {
-            throw new MisuseException("--trust-notifications needs --follow");
+            throw new MisuseException("give only one of --check, --follow, --verify, --dry-run, --resume and --live");
+        } else if (!follows && (cutOver != null || quietSeconds != null || trustsNotifications)) {
+            throw new MisuseException("--cut-over, --quiet-seconds and --trust-notifications need --follow");
+        } else if (quietSeconds != null && quietSeconds < 1) {
+            throw new MisuseException("--quiet-seconds must be 1 or more");
+        } else if (prunes && keeps) {
+            throw new MisuseException("give either --prune or --keep");
+        } else if ((prunes || keeps) && (checks || verifies || isDry)) {
+            throw new MisuseException(
+                    "--check, --verify and --dry-run store nothing, so they take no --prune or --keep");
         } else if (migrates && !from.contains("://")) {
             throw new MisuseException("--check, --follow and --verify need --from " + ADDRESS);
         }
+    }
+
+    @Override
+    void transfer(Tally tally) throws IOException {
+        checkOptions();
         if (from.contains("://")) {
             if (!ignored.isEmpty()) {
                 throw new MisuseException("--ignore is for files");
@@ -123,6 +148,9 @@ public final class ImportCommand extends TransferCommand {
                 OutputStream out = printed()) {
             if (RdbFile.begins(in)) {
                 throw new FailedException(rdbAdvice());
+            } else if (prunes || keeps || isLive) {
+                throw new MisuseException(
+                        "--prune, --keep and --live need --from " + ADDRESS + "; a file only adds and replaces keys");
             } else if (isDry) {
                 PairReader.read(in, hints, new Export(out, PairFormat.JSONL, tally));
                 return;
@@ -161,12 +189,27 @@ public final class ImportCommand extends TransferCommand {
                 } else if (verifies) {
                     new Verify(redis, target, tally).run();
                 } else if (following != null) {
+                    if (!prunes && !keeps) {
+                        new FormerKeys(redis, target).requireNone();
+                    }
                     follow(new Follow(redis, target, tally, following::show), following);
                 } else {
-                    new Import(target, progress, tally).from(redis);
+                    copy(new SinglePass(redis, target, tally));
                 }
             }
         }
+    }
+
+    private void copy(SinglePass pass) throws IOException {
+        if (prunes) {
+            pass.prune();
+        } else if (keeps) {
+            pass.keep();
+        }
+        if (isLive) {
+            pass.live();
+        }
+        pass.run(progress);
     }
 
     private void follow(Follow follow, Following following) {
@@ -176,6 +219,9 @@ public final class ImportCommand extends TransferCommand {
             }
             if (trustsNotifications) {
                 follow.trustNotifications();
+            }
+            if (quietSeconds != null) {
+                follow.quietFor(Duration.ofSeconds(quietSeconds));
             }
             follow.until(following::isCutOverDue);
         }

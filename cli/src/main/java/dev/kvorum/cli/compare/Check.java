@@ -49,7 +49,6 @@ public final class Check implements PairSink {
         redis.fitTo(bucket.databases());
         bucket.clockProblem(redis).ifPresent(this::problem);
         new UsedCommands(redis, bucket, tally).check();
-        redis.roomProblem().ifPresent(this::problem);
         Session master = redis.masters().getFirst();
         checkEviction(master);
         checkNotifications(master);

@@ -54,7 +54,7 @@ final class UsedCommands {
 
     void check() {
         if (calls.isEmpty()) {
-            tally.note("Redis shows no statistics of commands, so compare those of the application yourself");
+            tally.problem("Redis shows no statistics of commands, so compare those of the application yourself");
         }
         List<String> ofOperations = new ArrayList<>();
         calls.forEach((command, count) -> {

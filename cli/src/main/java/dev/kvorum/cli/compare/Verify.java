@@ -53,7 +53,6 @@ public final class Verify implements PairSink {
         redis.fitTo(bucket.databases());
         redis.read(RedisSource.Place.START, this, _ -> flush());
         redis.libraries().ifPresent(this::compareLibraries);
-        redis.roomProblem().ifPresent(this::problem);
         for (int i = 0; i < redis.room(); i++) {
             int number = i;
             bucket.database(number)
@@ -62,7 +61,16 @@ public final class Verify implements PairSink {
     }
 
     /** Compares only these keys of one database. The test names those that may be only in the bucket. */
-    public void compareKeys(int number, List<byte[]> keys, Predicate<Location> mayBeSurplus) {
+    public static Optional<String> firstDifference(
+            RedisSource redis, Bucket bucket, int number, List<byte[]> keys, Predicate<Location> mayBeSurplus) {
+        List<String> differences = new ArrayList<>();
+        if (!keys.isEmpty()) {
+            new Verify(redis, bucket, new Tally(differences::add, _ -> {})).compareKeys(number, keys, mayBeSurplus);
+        }
+        return differences.stream().findFirst();
+    }
+
+    private void compareKeys(int number, List<byte[]> keys, Predicate<Location> mayBeSurplus) {
         List<byte[]> absent = new ArrayList<>();
         redis.owners(number, keys).forEach((owner, own) -> absent.addAll(new Walk(owner, this).read(own)));
         flush();

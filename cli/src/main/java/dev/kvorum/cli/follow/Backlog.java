@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,16 +20,24 @@ final class Backlog {
     private static final long MIN_WAIT_NS = Duration.ofSeconds(1).toNanos();
 
     private final long maxBytes;
+    private final LongConsumer listener;
     private final Map<Bytes, Long> sinceNs = new LinkedHashMap<>();
     private long bytes;
     private long nextInterruptionNs = Long.MIN_VALUE;
     private @Nullable String passReason;
 
     Backlog(long maxBytes) {
+        this(maxBytes, _ -> {});
+    }
+
+    /** The listener gets the time of each change. */
+    Backlog(long maxBytes, LongConsumer listener) {
         this.maxBytes = maxBytes;
+        this.listener = listener;
     }
 
     synchronized void add(byte[] key, long nowNs) {
+        listener.accept(nowNs);
         if (passReason == null && sinceNs.putIfAbsent(new Bytes(key), nowNs) == null) {
             bytes += key.length + BYTES_OF_ENTRY;
             if (bytes > maxBytes) {

@@ -5,7 +5,6 @@ import dev.kvorum.cli.destination.Batches;
 import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.source.Found;
 import dev.kvorum.cli.source.RedisSource;
-import dev.kvorum.cli.transfer.Tally;
 import dev.kvorum.cli.value.Element;
 import dev.kvorum.cli.value.Kind;
 import dev.kvorum.cli.value.Location;
@@ -37,6 +36,7 @@ final class Copier implements Found {
     private ForeignKeys foreign = new ForeignKeys();
     private boolean isComparing;
     private boolean ignoresAbsence;
+    private Optional<String> change = Optional.empty();
 
     Copier(RedisSource redis, Bucket bucket, Backlog backlog, LargeKeys largeKeys, Failures failures) {
         this.redis = redis;
@@ -60,7 +60,9 @@ final class Copier implements Found {
         if (keys.isEmpty()) {
             return;
         }
-        isComparing = isComparing && difference(database, keys).isEmpty();
+        if (isComparing && change.isEmpty()) {
+            change = difference(database, keys);
+        }
         keys.stream()
                 .map(key -> new Location(database, key))
                 .filter(location -> largeKeys.repeat(location, sinceNs))
@@ -75,29 +77,27 @@ final class Copier implements Found {
     }
 
     /**
-     * Does the work, and returns whether each key that it copies was the same in the bucket already.
+     * Does the work, and names the first key that it copies and that was not the same in the bucket already.
      *
      * @param isEvicting whether keys vanish from Redis although nobody deletes them
      */
-    boolean changesNothing(boolean isEvicting, Runnable work) {
+    Optional<String> firstChange(boolean isEvicting, Runnable work) {
+        change = Optional.empty();
         isComparing = true;
         ignoresAbsence = isEvicting;
         work.run();
-        boolean isUnchanged = isComparing;
         isComparing = false;
         ignoresAbsence = false;
-        return isUnchanged;
+        return change;
     }
 
     /** Names a key that differs in the bucket. Failing and foreign keys always would, so they do not count. */
     Optional<String> difference(int database, List<byte[]> keys) {
-        List<String> differences = new ArrayList<>();
         List<byte[]> copied = keys.stream()
                 .filter(key -> !failures.contains(new Location(database, key)))
                 .toList();
-        new Verify(redis, bucket, new Tally(differences::add, _ -> {}))
-                .compareKeys(database, copied, location -> ignoresAbsence || foreign.contains(location));
-        return differences.stream().findFirst();
+        return Verify.firstDifference(
+                redis, bucket, database, copied, location -> ignoresAbsence || foreign.contains(location));
     }
 
     /** The streams that have groups or are large; empty if they are too many to remember. */

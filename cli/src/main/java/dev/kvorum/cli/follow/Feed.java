@@ -34,6 +34,7 @@ final class Feed implements AutoCloseable {
     private final Wire wire;
     private final Backlog backlog;
     private final Mode mode;
+    private final Repeats repeats = new Repeats();
     private final AtomicLong events = new AtomicLong();
     private final AtomicLong ownWrites = new AtomicLong();
     private volatile long heardUntilNs = System.nanoTime();
@@ -145,7 +146,10 @@ final class Feed implements AutoCloseable {
             // A Redis bucket also sends this null when its leader changes.
             demandPass("a database was flushed or has a new leader");
         } else if (type.equals("invalidate")) {
-            reply.item(1).items().forEach(key -> backlog.add(key.bytes(), nowNs));
+            for (byte[] key : reply.item(1).words()) {
+                backlog.add(key, nowNs);
+                repeats.add(key);
+            }
         } else if (type.equals("pmessage")) {
             Matcher channel = CHANNEL.matcher(reply.item(2).text());
             if (channel.matches()) {
@@ -190,8 +194,9 @@ final class Feed implements AutoCloseable {
         return ownWrites.get();
     }
 
-    boolean isTracking() {
-        return mode == Mode.TRACKING;
+    /** It stays empty with notifications, which tell a write from an expiry. */
+    Repeats repeats() {
+        return repeats;
     }
 
     boolean hasHiddenSetting() {

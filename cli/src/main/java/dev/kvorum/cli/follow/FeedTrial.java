@@ -25,7 +25,7 @@ public final class FeedTrial {
                 feeds.add(Feed.open(master, redis::isCopied, new Backlog(MAX_BACKLOG_BYTES)));
             }
             notes.accept(verdict(feeds));
-            SilentChanges.blindSpots(redis).forEach(notes);
+            SilentChanges.blindSpot(redis).ifPresent(notes);
         } catch (IOException | TransferException e) {
             notes.accept("--follow is not possible: " + FailedException.describe(e));
         } finally {

@@ -1,7 +1,6 @@
 package dev.kvorum.cli.follow;
 
 import dev.kvorum.cli.destination.Bucket;
-import dev.kvorum.cli.resp.Reply;
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.resp.TransferException;
 import dev.kvorum.cli.source.Census;
@@ -9,14 +8,11 @@ import dev.kvorum.cli.source.Database;
 import dev.kvorum.cli.source.RedisSource;
 import dev.kvorum.cli.transfer.Import;
 import dev.kvorum.cli.transfer.Tally;
-import dev.kvorum.cli.value.Bytes;
 import dev.kvorum.cli.value.Location;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -38,14 +34,12 @@ public final class Follow implements AutoCloseable {
     private static final int MAX_FEED_ATTEMPTS = 10;
     private static final long SECOND_NS = Duration.ofSeconds(1).toNanos();
 
-    /** Redis compares each key to be watched with all that the connection watches already. */
-    private static final int MAX_WATCHED_KEYS = 1_000;
-
     private final RedisSource redis;
     private final Bucket bucket;
     private final Tally tally;
     private final Consumer<Status> watcher;
-    private final Backlog backlog = new Backlog(MAX_BACKLOG_BYTES);
+    private final Silence silence = new Silence(System.nanoTime());
+    private final Backlog backlog = new Backlog(MAX_BACKLOG_BYTES, silence::onAnnouncement);
     private final Failures failures;
     private final LargeKeys largeKeys;
     private final Copier copier;
@@ -53,7 +47,6 @@ public final class Follow implements AutoCloseable {
     private final List<Feed> feeds = new ArrayList<>();
     private final Set<Integer> databases = new TreeSet<>();
     private final Set<String> told = new TreeSet<>();
-    private final Set<Bytes> announcedAtCutOver = new HashSet<>();
     private SilentChanges silent = new SilentChanges("", "", "");
     private volatile String identity = "";
     private Census census = new Census(new TreeMap<>());
@@ -66,6 +59,7 @@ public final class Follow implements AutoCloseable {
     private long nextLookNs;
     private long copied;
     private long total;
+    private long problemsBesideKeys;
 
     /** What it is doing. */
     public enum Phase {
@@ -109,6 +103,11 @@ public final class Follow implements AutoCloseable {
         trustsNotifications = true;
     }
 
+    /** Sets how long Redis must go unwritten at the cut-over, which otherwise depends on its pauses so far. */
+    public void quietFor(Duration length) {
+        silence.fix(length);
+    }
+
     /** Returns when the cut-over is due, Redis no longer changes, and all that can be copied is. */
     public void until(BooleanSupplier isCutOverDue) {
         redis.fitTo(bucket.databases());
@@ -117,7 +116,7 @@ public final class Follow implements AutoCloseable {
         });
         // What will be missing at the end should be known long before the writers are stopped.
         copyBesideKeys();
-        SilentChanges.blindSpots(redis).forEach(tally::note);
+        SilentChanges.blindSpot(redis).ifPresent(tally::note);
         largeKeys.start(redis, bucket);
         pass();
         boolean isDue = false;
@@ -134,8 +133,6 @@ public final class Follow implements AutoCloseable {
                 keepUp();
             }
         }
-        // An expiry can begin a round at any time, and a round that is cut off leaves its key to expire.
-        awaitLargeKeys();
         conclude();
     }
 
@@ -296,11 +293,6 @@ public final class Follow implements AutoCloseable {
         for (int left = backlog.size(); left > 0; left -= BATCH_KEYS) {
             long sinceNs = backlog.oldestNs(System.nanoTime());
             List<byte[]> keys = backlog.take(BATCH_KEYS);
-            if (phase == Phase.FINISHING && feeds.stream().anyMatch(Feed::isTracking)) {
-                keys.stream()
-                        .limit(MAX_WATCHED_KEYS - announcedAtCutOver.size())
-                        .forEach(key -> announcedAtCutOver.add(new Bytes(key)));
-            }
             // The list is made after the change, so it has the change's database.
             for (int number : databases()) {
                 copier.copy(number, keys, sinceNs);
@@ -374,14 +366,29 @@ public final class Follow implements AutoCloseable {
                 });
     }
 
-    /**
-     * Copies all that has changed by now. True if no writer of the copied databases was noticed for at least a second.
-     * The copy does not depend on that test, which only guards against writers that the user has forgotten to stop.
-     */
+    /** Copies all that has changed by now. True if Redis then goes unwritten for long enough. */
     private boolean finish() {
         phase = Phase.FINISHING;
-        announcedAtCutOver.clear();
-        String writes = writes();
+        catchUp();
+        Writers writers = new Writers(redis, feeds, this::tellOnce);
+        long startNs = System.nanoTime();
+        silence.begin(startNs);
+        tellOnce("the import ends once Redis has not been written for "
+                + silence.needed(startNs).toSeconds() + " s");
+        do {
+            if (!isQuietForASecond(writers)) {
+                return false;
+            }
+        } while (!silence.isLongEnough(System.nanoTime() + SECOND_NS));
+        if (mayHaveMissedWrites() || SilentChanges.blindSpot(redis).isPresent()) {
+            compareAll();
+        }
+        problemsBesideKeys = copyBesideKeys();
+        // The last second comes after all that may take long.
+        return isQuietForASecond(writers);
+    }
+
+    private void catchUp() {
         long startNs = System.nanoTime();
         report();
         largeKeys.hurry();
@@ -389,73 +396,43 @@ public final class Follow implements AutoCloseable {
         copy(failures.keys());
         drainUntil(() -> heardUntilNs() > startNs);
         long heardNs = System.nanoTime();
-        drainUntil(() -> oldestNs() > heardNs && System.nanoTime() - startNs > SECOND_NS);
-        boolean isQuiet = isQuietSince(writes);
-        if (isQuiet && feeds.stream().anyMatch(this::mayHaveMissedWrites)) {
-            compareAll();
-            isQuiet = isQuietSince(writes);
-        }
-        if (!isQuiet && !hasWarned) {
-            hasWarned = true;
-            tally.note("Redis is still being written; the import ends when all writers have stopped");
-        }
-        return isQuiet && isStillFollowed(redis) && !backlog.needsPass();
+        drainUntil(() -> oldestNs() > heardNs);
     }
 
-    private boolean isQuietSince(String writes) {
-        return writes().equals(writes) || (redis.isShared() && isOwnDatabaseQuiet());
+    private boolean isQuietForASecond(Writers writers) {
+        awaitLargeKeys();
+        Optional<String> evidence = writers.notice(
+                () -> awaitFeeds(SECOND_NS), () -> copier.firstChange(writers.isEvicting(), this::copyNews), databases);
+        // An expiry can begin a round at any time, and a round that is cut off leaves its key to expire.
+        awaitLargeKeys();
+        if (evidence.isPresent()) {
+            silence.onWrite(System.nanoTime());
+            if (!hasWarned) {
+                hasWarned = true;
+                tally.note("Redis is still being written (" + evidence.get() + "); stop all writers");
+            }
+        }
+        return evidence.isEmpty() && isStillFollowed(redis) && !backlog.needsPass();
     }
 
-    /**
-     * Redis counts only the writes of the whole server, and tracking names no database. So this lets the announced keys
-     * gather for a second, and then asks whether any of them differs in the bucket. That misses writes that cancel out,
-     * as those to a queue whose consumer keeps up, so the keys that were announced just before are watched too.
-     */
-    private boolean isOwnDatabaseQuiet() {
+    private void copyNews() {
+        look();
+        awaitLargeKeys();
         awaitFeeds(0);
         drain();
-        awaitLargeKeys();
-        long evicted = redis.evictedKeys();
-        return seesNoWriteForASecond()
-                && copier.changesNothing(redis.evictedKeys() != evicted, () -> {
-                    look();
-                    drain();
-                });
-    }
-
-    private boolean seesNoWriteForASecond() {
-        long notified = notifiedWrites();
-        Map<Database, List<byte[]>> watched =
-                redis.owners(0, announcedAtCutOver.stream().map(Bytes::array).toList());
-        List<Reply> replies = new ArrayList<>();
-        watched.forEach((part, keys) -> replies.add(part.watch(keys)));
-        awaitFeeds(SECOND_NS);
-        watched.keySet().forEach(part -> replies.add(part.endWatch()));
-        if (replies.stream().anyMatch(reply -> reply.error().isPresent())) {
-            tellOnce("the cut-over waits for the writers of all databases, unless you allow the user WATCH, MULTI and"
-                    + " EXEC on all keys");
-            return false;
-        }
-        return notifiedWrites() == notified && replies.stream().noneMatch(Reply::isNull);
-    }
-
-    private long notifiedWrites() {
-        return feeds.stream().mapToLong(Feed::ownWrites).sum();
     }
 
     /** Even the user's word does not count for a master that has never sent a notification of a write. */
-    private boolean mayHaveMissedWrites(Feed feed) {
-        return feed.hasHiddenSetting() && !(trustsNotifications && feed.hasHeardOfWrite());
+    private boolean mayHaveMissedWrites() {
+        return feeds.stream()
+                .anyMatch(feed -> feed.hasHiddenSetting() && !(trustsNotifications && feed.hasHeardOfWrite()));
     }
 
     private void compareAll() {
-        awaitLargeKeys();
         for (int number : databases()) {
             bucket.database(number).eachPage(keys -> requireSame(number, redis.lacking(number, keys)));
             redis.databases(number).forEach(part -> part.eachPage(keys -> requireSame(number, keys)));
         }
-        // These were left out of the comparison, and one that has expired or was evicted counts as no write.
-        drain();
     }
 
     /** A key may differ because it has changed just now, but then it is announced. */
@@ -470,7 +447,10 @@ public final class Follow implements AutoCloseable {
         Optional<String> difference = copier.difference(
                 number, keys.stream().filter(key -> !backlog.contains(key)).toList());
         if (difference.isPresent() && !backlog.needsPass()) {
-            throw Feed.unannounced(" (" + difference.get() + ")");
+            throw mayHaveMissedWrites()
+                    ? Feed.unannounced(" (" + difference.get() + ")")
+                    : new TransferException("Redis has changed without announcing it (" + difference.get()
+                            + "), as by SWAPDB or a flush; import again with --prune");
         }
     }
 
@@ -481,16 +461,8 @@ public final class Follow implements AutoCloseable {
         }
     }
 
-    /** Changes with every write, also a silent one, but not when a key expires. */
-    private String writes() {
-        return redis.masters().stream()
-                .map(master -> master.ask("INFO", "persistence"))
-                .map(info -> info.line("rdb_changes_since_last_save") + "@" + info.line("rdb_last_save_time"))
-                .collect(Collectors.joining(" "));
-    }
-
     private void conclude() {
-        tally.add(0, 0, copyBesideKeys());
+        tally.add(0, 0, problemsBesideKeys);
         failures.messages().forEach(tally::problem);
         tally.add(Math.max(0, redis.census().keys() - failures.size()), 0, 0);
         if (copier.spared() > 0) {
@@ -505,7 +477,6 @@ public final class Follow implements AutoCloseable {
         Import loader = new Import(bucket, null, own);
         redis.libraries().ifPresent(libraries -> functions.copy(libraries, loader));
         redis.tellWhatStays(loader);
-        redis.roomProblem().ifPresent(own::problem);
         if (redis.masters().stream().anyMatch(Follow::isCutOffReplica)) {
             own.problem("Redis is a replica without a link to its master, so it may lack changes; name the master");
         }

@@ -27,6 +27,11 @@ final class Functions {
 
     /** Deletes first, because a function may have moved to another library, and its name must be unique. */
     void copy(List<Pair> libraries, PairSink loader) {
+        deleteOthers(libraries, loader);
+        libraries.forEach(library -> loader.pair(0, library));
+    }
+
+    void deleteOthers(List<Pair> libraries, PairSink loader) {
         List<Location> present = libraries.stream().map(Pair::location).toList();
         Database.Libraries inBucket = bucket.database(0).libraries();
         if (prunes || !present.containsAll(copied)) {
@@ -43,6 +48,5 @@ final class Functions {
             }
         }
         copied.addAll(present);
-        libraries.forEach(library -> loader.pair(0, library));
     }
 }

@@ -2,8 +2,8 @@ package dev.kvorum.cli.follow;
 
 import dev.kvorum.cli.resp.Session;
 import dev.kvorum.cli.source.RedisSource;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -45,20 +45,12 @@ record SilentChanges(String inGroups, String inStreams, String inDatabases) {
                 : Long.toString(System.nanoTime());
     }
 
-    /** What cannot be noticed on this server, since it hides the figures that would show it. */
-    static List<String> blindSpots(RedisSource redis) {
-        List<String> warnings = new ArrayList<>();
-        if (redis.masters().stream()
-                .map(master -> master.ask("INFO", "persistence"))
-                .anyMatch(info -> info.line("rdb_changes_since_last_save").isEmpty())) {
-            warnings.add("Redis does not show rdb_changes_since_last_save, so running writers go unnoticed; make sure"
-                    + " that all have stopped before the cut-over");
-        }
-        if (redis.masters().stream().anyMatch(master -> !statistics(master).contains("cmdstat_"))) {
-            warnings.add("Redis does not show commandstats, so SWAPDB goes unnoticed, and a flush may too; run neither"
-                    + " before the cut-over");
-        }
-        return warnings;
+    /** A note for the user, if this server hides the counts that would show a swap or a flush. */
+    static Optional<String> blindSpot(RedisSource redis) {
+        return Optional.of("Redis does not show commandstats, so the cut-over compares all keys, which takes as long as"
+                        + " --verify")
+                .filter(_ -> redis.masters().stream()
+                        .anyMatch(master -> !statistics(master).contains("cmdstat_")));
     }
 
     private static String statistics(Session master) {

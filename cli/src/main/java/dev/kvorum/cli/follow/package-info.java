@@ -1,4 +1,4 @@
-/** Keeps a bucket equal to a Redis that is being written, until the cut-over. */
+/** Migrations: makes a bucket equal to a Redis, in one pass or by following its changes until the cut-over. */
 @NullMarked
 package dev.kvorum.cli.follow;
 

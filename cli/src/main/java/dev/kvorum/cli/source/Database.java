@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,19 @@ public final class Database {
             sink.accept(page.keys());
             cursor = page.next();
         } while (!cursor.equals(START));
+    }
+
+    /** The first thing that the search finds in a page of keys. */
+    public <T> Optional<T> findInPages(Function<List<byte[]>, Optional<T>> search) {
+        String cursor = START;
+        while (true) {
+            Page page = page(cursor);
+            Optional<T> found = search.apply(page.keys());
+            cursor = page.next();
+            if (found.isPresent() || cursor.equals(START)) {
+                return found;
+            }
+        }
     }
 
     /** Reads the small ones of these keys in a few pipelines. */

@@ -104,7 +104,9 @@ public final class RedisSource implements AutoCloseable {
     }
 
     public boolean isCluster() {
-        return session(seed, 0).ask("INFO", "cluster").line("cluster_enabled").equals("1");
+        Session server = session(seed, 0);
+        String flag = server.ask("INFO", "cluster").line("cluster_enabled");
+        return flag.isEmpty() ? !server.attempt("CLUSTER", "SLOTS").items().isEmpty() : flag.equals("1");
     }
 
     /** A Redis that is loading its file answers {@code INFO}, but lists only the databases that it has reached. */
@@ -174,25 +176,18 @@ public final class RedisSource implements AutoCloseable {
             report.accept("Redis " + (hasSome ? "has" : "may have") + " functions, which cannot be read: "
                     + listed.refusal().get());
         } else if (!copiesFunctions && !listed.all().isEmpty()) {
-            sink.note("Redis has functions, which are left out; add --functions to include them");
+            missed(sink, "Redis has functions, which are left out; add --functions to include them");
         }
     }
 
-    /** Only a copy of the whole server fails for a database that is left out. */
+    /** What is left out is a problem, unless the address names one database. */
     private void missed(PairSink sink, String message) {
-        if (room > 1) {
-            sink.problem(message);
-        } else {
+        if (seed.database() >= 0) {
             sink.note(message);
+        } else {
+            sink.problem(
+                    message + (room == 1 ? ". If you want only the keys of database 0, end the address in /0" : ""));
         }
-    }
-
-    /** A migration fails if a bucket of one database leaves keys behind, unless the address names that database. */
-    public Optional<String> roomProblem() {
-        return room == 1 && seed.database() < 0 && keyspace().keySet().stream().anyMatch(own -> own > 0)
-                ? Optional.of("Redis has keys in several databases, and the bucket has one; use a Redis bucket, or end"
-                        + " the address with /0")
-                : Optional.empty();
     }
 
     /** Names the functions and databases that are not copied. */
@@ -202,7 +197,7 @@ public final class RedisSource implements AutoCloseable {
             if (numberOf(own) < 0) {
                 missed(
                         sink,
-                        "Redis has more keys in another database; end the address with /" + own + " to import those"
+                        "Redis has keys in several databases; end the address with /" + own + " to import that one"
                                 + (room > 1 ? " into another bucket, since this one has " + room + " databases" : "")
                                 + (room == 1 && seed.database() < 0 ? ", or import all into a Redis bucket" : ""));
             }
@@ -318,6 +313,24 @@ public final class RedisSource implements AutoCloseable {
                 .filter(database -> isCopied(database.getKey()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
+    }
+
+    /**
+     * Differs after every write to any database, also a silent one, but not after an expiry. Empty if a master hides
+     * its count, or is a replica, which counts the expiries that it is sent.
+     */
+    public Optional<String> changeCount() {
+        List<String> counts = new ArrayList<>();
+        for (Session master : masters()) {
+            Reply saves = master.ask("INFO", "persistence");
+            String changes = saves.line("rdb_changes_since_last_save");
+            if (changes.isEmpty()
+                    || master.ask("INFO", "replication").line("role").equals("slave")) {
+                return Optional.empty();
+            }
+            counts.add(changes + "@" + saves.line("rdb_last_save_time"));
+        }
+        return Optional.of(String.join(" ", counts));
     }
 
     /** The keys that the masters have evicted since they started, in all databases. */

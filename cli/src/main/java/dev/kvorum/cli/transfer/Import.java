@@ -97,7 +97,7 @@ public final class Import implements PairSink {
                     .ifPresentOrElse(
                             error -> problem(name + " is not loaded: " + error), () -> note(name + " is loaded"));
         } else {
-            note(name + " is left out; add --functions to load it");
+            problem(name + " is left out; add --functions to load it");
         }
     }
 

@@ -140,6 +140,13 @@ class RedisSourceIT {
         }
     }
 
+    @Test
+    void aClusterThatHidesItsFlagIsFoundByItsSlots() {
+        announceAddress();
+        replies.remove("INFO cluster");
+        assertThat(importFrom("localhost", "--cluster").code()).isZero();
+    }
+
     private void announceAddress() {
         replies.put("INFO cluster", "+cluster_enabled:1");
         replies.put("CLUSTER SLOTS", "*1|*3|:0|:16383|*2|+127.0.0.1|:" + server.getLocalPort());

@@ -13,6 +13,7 @@ import dev.kvorum.cli.source.RedisSource;
 import dev.kvorum.testkit.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -203,7 +204,7 @@ class MigrationIT extends OnServers {
         fill();
         send(bucket, "SET before 1; SET shared 1");
         redis.ask("FUNCTION", "LOAD", LIBRARY);
-        CompletableFuture<Run> following = follow();
+        CompletableFuture<Run> following = follow("--keep");
         Random random = new Random(1);
         for (int round = 0; round < 3; round++) {
             for (int i = 0; i < 300; i++) {
@@ -247,6 +248,7 @@ class MigrationIT extends OnServers {
                     }
                 })) {
             follow.prune();
+            follow.quietFor(Duration.ofSeconds(1));
             follow.until(() -> true);
         }
 
@@ -275,7 +277,7 @@ class MigrationIT extends OnServers {
         assertThat(fromRedis("--check").err()).doesNotContain("inside scripts");
 
         CompletableFuture<Run> following = CompletableFuture.supplyAsync(
-                () -> spread.apply(source + " --follow --cut-over " + directory.resolve("now")),
+                () -> spread.apply(source + " --follow --quiet-seconds 1 --cut-over " + directory.resolve("now")),
                 Thread::startVirtualThread);
         Path file = directory.resolve("all.jsonl");
         try (Session target = Servers.bucket("spread")) {
@@ -333,7 +335,7 @@ class MigrationIT extends OnServers {
         send(bucket, "SET foreign 1");
         CompletableFuture<Run> checking =
                 CompletableFuture.supplyAsync(() -> fromRedis("--check"), Thread::startVirtualThread);
-        CompletableFuture<Run> following = follow();
+        CompletableFuture<Run> following = follow("--keep");
         Servers.await(() -> bucket.ask("EXISTS", "h", "gone").number() == 2);
         send(redis, "HSET h f new; DEL gone");
 
@@ -352,7 +354,7 @@ class MigrationIT extends OnServers {
 
         // The notification for the string hides that hashes send none.
         send(redis, "CONFIG SET notify-keyspace-events Eg$");
-        CompletableFuture<Run> partial = follow();
+        CompletableFuture<Run> partial = follow("--prune");
         Servers.await(() -> bucket.ask("HGET", "h", "f").text().equals("2"));
         send(redis, "MULTI; HSET h f 3; SET s 1; EXEC");
         Files.createFile(directory.resolve("now"));
@@ -379,7 +381,8 @@ class MigrationIT extends OnServers {
         send(redis, "SELECT 2; SET behind 1; SELECT 0; SET arrived new");
         Path signal = directory.resolve("now");
         CompletableFuture<Run> following = CompletableFuture.supplyAsync(
-                () -> run("import", "--from", REDIS, "-b", "led", "--follow", "--cut-over", signal.toString()),
+                () -> run(
+                        "import", "--from=" + REDIS, "-bled", "--follow", "--quiet-seconds=1", "--cut-over=" + signal),
                 Thread::startVirtualThread);
         try (Session led = Servers.bucket("led")) {
             Servers.await(() -> led.ask("EXISTS", "arrived").number() == 1);
@@ -458,12 +461,13 @@ class MigrationIT extends OnServers {
     void outsideAWholeRedisBucketFunctionsAreCopiedOnlyOnRequest() {
         redis.ask("FUNCTION", "LOAD", LIBRARY);
         send(redis, "SET late 1 PXAT 999999999999999; SET later 1 PXAT 9999999999999999");
-        Run imported = run("import", "--from", REDIS, "-b", "redis:2");
+        assertThat(run("import", "--from", REDIS, "-b", "redis:2").code()).isOne();
+        Run imported = run("import", "--from", REDIS + "/0", "-b", "redis:2", "--prune");
         assertThat(imported.code()).isZero();
         assertThat(imported.err()).contains("add --functions").containsOnlyOnce("is shortened to 6429-");
         assertThat(bucket.ask("FUNCTION", "LIST").items()).isEmpty();
 
-        run("import", "--from", REDIS, "-b", "redis:2", "--functions");
+        run("import", "--from", REDIS, "-b", "redis:2", "--functions", "--keep");
         Run exported = run("export", "-b", "redis:2", "--format", "csv");
         assertThat(exported.out()).hasLineCount(3).doesNotContain("database", "library");
         assertThat(exported.err()).contains("add --functions");
@@ -491,18 +495,47 @@ class MigrationIT extends OnServers {
     }
 
     @Test
-    void aServerThatHidesItsWritesIsNamedAtTheStart() {
-        String node = "redis://" + Servers.HOST + ":6379";
-        Run run = run(
-                "import",
-                "--from",
-                node,
-                "-b",
-                "redis",
-                "--follow",
-                "--cut-over",
-                directory.resolve("now").toString());
-        assertThat(run.err()).containsOnlyOnce("running writers go unnoticed");
+    void aMigrationIntoABucketWithKeysNeedsAChoice() throws Exception {
+        send(redis, "MSET kept 1 gone 1 other 1; MOVE other 3");
+        redis.ask("FUNCTION", "LOAD", LIBRARY);
+        assertThat(fromRedis().code()).isZero();
+        send(redis, "FLUSHALL; FUNCTION FLUSH; SET kept 2");
+
+        String progress = "--resume=" + directory.resolve("progress");
+        for (Run refused :
+                List.of(fromRedis(), fromRedis(progress), fromRedis(progress), follow().get(60, TimeUnit.SECONDS))) {
+            assertThat(refused.code()).isOne();
+            assertThat(refused.err()).contains("has keys already", "--prune", "--keep");
+        }
+        assertThat(bucket.ask("GET", "kept").text()).isEqualTo("1");
+        assertThat(fromRedis("--keep", "--prune").code()).isEqualTo(2);
+
+        assertThat(fromRedis("--keep").code()).isZero();
+        assertThat(flat(bucket.ask("MGET", "kept", "gone"))).isEqualTo("2 1");
+        send(bucket, "FLUSHDB");
+        assertThat(fromRedis().err()).contains("has keys already");
+        assertThat(fromRedis("--prune").err()).contains("1 keys that Redis lacks are deleted");
+        assertThat(fromRedis("--verify")).isEqualTo(new Run(0, "1 key compared, no differences\n", ""));
+
+        send(bucket, "FLUSHALL");
+        bucket.ask("FUNCTION", "LOAD", LIBRARY);
+        assertThat(fromRedis().err()).contains("has functions that Redis lacks");
+    }
+
+    @Test
+    void anImportThatLeavesDataBehindFailsUnlessTheAddressNamesADatabase() {
+        send(redis, "MSET a 1 b 2; MOVE b 3");
+        Run partial = run("import", "--from", REDIS, "-b", "redis:1");
+        assertThat(partial).returns(1, Run::code).returns("1 key imported, 1 problem\n", Run::out);
+        assertThat(run("import", "--from", REDIS, "--dry-run").code()).isOne();
+        assertThat(run("import", "--from", REDIS + "/0", "-b", "redis:2").code())
+                .isZero();
+
+        String library = "{\"key\":\"shop\",\"kind\":\"library\",\"value\":\"#!lua name=shop\"}\n";
+        String server = "--server=http://" + Servers.HOST + ":8080";
+        Run loaded = Run.of(Map.of(), library, server, "import", "--from", "-", "-b", "redis:2");
+        assertThat(loaded.err()).contains("add --functions");
+        assertThat(loaded.code()).isOne();
     }
 
     private void fill() {
@@ -533,6 +566,7 @@ class MigrationIT extends OnServers {
         String[] all = Stream.concat(
                         Stream.of(
                                 "--follow",
+                                "--quiet-seconds=1",
                                 "--cut-over",
                                 directory.resolve("now").toString()),
                         Stream.of(options))
@@ -570,6 +604,7 @@ class MigrationIT extends OnServers {
             writer.ask("ACL", "SETUSER", user, "on", "nopass", "~*", "+@all", permission);
             send(writer, "SET hits own; SET gone 1");
             target.session(0).ask("SET", "foreign", 1);
+            follow.quietFor(Duration.ofSeconds(1));
             follow.until(() -> send(writer, "SET last 1; DEL gone").error().isEmpty());
         }
         assertThat(tally.problems()).as(notes.toString()).isZero();

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
@@ -61,6 +62,10 @@ final class Servers {
     }
 
     void start() {
+        start(bucket -> bucket);
+    }
+
+    void start(UnaryOperator<BucketSettings> change) {
         node.start().await();
         NodeId id = Objects.requireNonNull(node.process().identity()).id();
         var nodes = List.of(new RingNode(id, "n", "z", 1, HOST, new Ports(8080, 6379, 7600, 7601, 9600)));
@@ -78,6 +83,7 @@ final class Servers {
                                         .with(crossing.limitedTo(new CacheLimit(1 << 30, EvictionPolicy.VOLATILE_LRU))),
                                 BucketSettings.led("spread").with(crossing.with(CrossSlot.ORDER_BY_CONNECTION))))
                 .flatMap(kind -> kind)
+                .map(change)
                 .toList();
         node.process()
                 .found(new Bootstrap(

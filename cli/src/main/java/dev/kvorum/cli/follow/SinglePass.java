@@ -1,0 +1,93 @@
+package dev.kvorum.cli.follow;
+
+import dev.kvorum.cli.compare.Verify;
+import dev.kvorum.cli.destination.Bucket;
+import dev.kvorum.cli.source.RedisSource;
+import dev.kvorum.cli.transfer.Import;
+import dev.kvorum.cli.transfer.Tally;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A migration that copies each key once. Unless Redis shows that nobody has written meanwhile, it compares all. */
+public final class SinglePass {
+
+    private final RedisSource redis;
+    private final Bucket bucket;
+    private final Tally tally;
+    private boolean prunes;
+    private boolean keeps;
+    private boolean isLive;
+
+    public SinglePass(RedisSource redis, Bucket bucket, Tally tally) {
+        this.redis = redis;
+        this.bucket = bucket;
+        this.tally = tally;
+    }
+
+    /** Also deletes the keys and functions that the bucket had before and that Redis lacks. */
+    public void prune() {
+        prunes = true;
+    }
+
+    /** Accepts that the bucket has keys that Redis lacks. */
+    public void keep() {
+        keeps = true;
+    }
+
+    /** Accepts that the copy lacks what is written meanwhile. */
+    public void live() {
+        isLive = true;
+    }
+
+    /** With a file for its progress, it begins where an earlier run has stopped. */
+    public void run(@Nullable Path progress) throws IOException {
+        boolean resumes = progress != null && Files.exists(progress);
+        FormerKeys former = new FormerKeys(redis, bucket);
+        if (!prunes && !keeps && !resumes) {
+            former.requireNone();
+        }
+        redis.fitTo(bucket.databases());
+        redis.awaitLoaded();
+        String identity = redis.identity();
+        // The writes since an earlier run were not counted, and a provider may always show 0.
+        Optional<String> changes = redis.changeCount().filter(count -> !resumes && !count.startsWith("0@"));
+        Import loader = new Import(bucket, progress, tally);
+        if (prunes) {
+            Functions functions = new Functions(bucket);
+            functions.prune();
+            redis.libraries().ifPresent(libraries -> functions.deleteOthers(libraries, loader));
+        }
+        loader.from(redis);
+        if (prunes) {
+            former.prune(identity, tally);
+        }
+        if (!isLive && tally.problems() == 0 && (changes.isEmpty() || !changes.equals(redis.changeCount()))) {
+            difference()
+                    .ifPresent(found -> tally.problem("Redis or the bucket was written during the import (" + found
+                            + "). Stop the writers and import again with --prune, or use --follow. If an inexact copy"
+                            + " is enough, add --live"));
+        }
+    }
+
+    private Optional<String> difference() {
+        return Stream.concat(
+                        redis.sizes().keySet().stream()
+                                .flatMap(number -> redis.databases(number).stream())
+                                .map(part -> part.findInPages(keys -> difference(part.number(), keys))),
+                        IntStream.range(0, keeps ? 0 : redis.room())
+                                .mapToObj(number -> bucket.database(number)
+                                        .findInPages(keys -> difference(number, redis.lacking(number, keys)))))
+                .flatMap(Optional::stream)
+                .findFirst();
+    }
+
+    private Optional<String> difference(int number, List<byte[]> keys) {
+        return Verify.firstDifference(redis, bucket, number, keys, _ -> false);
+    }
+}
