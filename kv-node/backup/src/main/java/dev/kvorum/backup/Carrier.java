@@ -74,9 +74,33 @@ final class Carrier {
 
     void put(String name, byte[] content) {
         try {
-            store.put(name, content.length, () -> new ByteArrayInputStream(content));
+            put(name, content.length, sha256().digest(content), () -> new ByteArrayInputStream(content));
         } catch (IOException e) {
             throw new IllegalStateException("an array can be read", e);
+        }
+    }
+
+    /**
+     * A store with a retention lock refuses to replace a file. After a lost answer, the SDK or the caller writes the
+     * same name again, so a refused file counts as written if the store has that content.
+     */
+    private void put(String name, long sizeBytes, byte[] sha256, BackupStore.Body body) throws IOException {
+        try {
+            store.put(name, sizeBytes, body);
+        } catch (BackupFailure failure) {
+            if (failure.code().mayPass() || !holds(name, sha256)) {
+                throw failure;
+            }
+        }
+    }
+
+    private boolean holds(String name, byte[] sha256) {
+        MessageDigest digest = sha256();
+        try (InputStream in = store.get(name).orElseThrow(() -> BackupFailure.missing(name))) {
+            in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
+            return MessageDigest.isEqual(digest.digest(), sha256);
+        } catch (BackupFailure | IOException theRefusalSaysMore) {
+            return false;
         }
     }
 
@@ -94,8 +118,9 @@ final class Carrier {
                 key.encrypt(name, in, out);
             }
         }
-        var stored = new StoredFile(slots, Files.size(sent), HexFormat.of().formatHex(digest.digest()));
-        store.put(name, stored.sizeBytes(), () -> Files.newInputStream(sent));
+        byte[] sha256 = digest.digest();
+        var stored = new StoredFile(slots, Files.size(sent), HexFormat.of().formatHex(sha256));
+        put(name, stored.sizeBytes(), sha256, () -> Files.newInputStream(sent));
         Files.delete(sent);
         Files.deleteIfExists(plain);
         return stored;

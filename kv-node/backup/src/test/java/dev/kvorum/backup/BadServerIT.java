@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import dev.kvorum.backup.store.BackupStore;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.keys.backup.AccessKey;
 import dev.kvorum.keys.backup.Place;
 import dev.kvorum.keys.backup.StoreSettings;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -78,6 +80,58 @@ class BadServerIT {
         put(Duration.ofMinutes(1), new byte[] {'a', 'b'});
 
         assertThat(received).containsExactly("ab", "ab");
+    }
+
+    @Test
+    void aLockedBucketThatLosesAnAnswerHasTheFileAllTheSame(@TempDir Path directory) throws IOException {
+        Map<String, byte[]> objects = new ConcurrentHashMap<>();
+        server.createContext("/", call -> {
+            try (call) {
+                String name = call.getRequestURI().getPath();
+                if (call.getRequestMethod().equals("GET")) {
+                    answer(call, 200, new String(objects.getOrDefault(name, new byte[0]), StandardCharsets.UTF_8));
+                } else if (objects.putIfAbsent(name, call.getRequestBody().readAllBytes()) != null) {
+                    byte[] refusal =
+                            "<Error><Code>ObjectLockedByBucketPolicy</Code></Error>".getBytes(StandardCharsets.UTF_8);
+                    call.sendResponseHeaders(403, refusal.length);
+                    call.getResponseBody().write(refusal);
+                }
+            }
+        });
+
+        try (BackupStore store = store(Duration.ofMinutes(1));
+                var replica = new Replica(directory.resolve("node"))) {
+            var carrier = new Carrier(store, Map.of());
+            carrier.put("manifest", new byte[] {'a'});
+            carrier.put("manifest", new byte[] {'a'});
+            Path piece = Files.writeString(directory.resolve("piece"), "keys");
+            try (var scratch = replica.storage.transfers().scratch()) {
+                assertThat(carrier.upload("piece", piece, SlotRange.ALL, scratch)
+                                .sizeBytes())
+                        .isEqualTo(4);
+            }
+
+            assertThatThrownBy(() -> carrier.put("manifest", new byte[] {'b'}))
+                    .hasFieldOrPropertyWithValue("code", Code.STORE_DENIED)
+                    .hasMessageContaining("retention lock");
+        }
+    }
+
+    @Test
+    void aPodWithoutAnIdentityDoesNotTakeTheRoleOfItsHost() {
+        var place = new Place.S3(
+                "bucket", "test", "http://127.0.0.1:" + server.getAddress().getPort(), true, null, List.of());
+        var settings = new StoreSettings(place, "", new TreeMap<>());
+        server.createContext("/", call -> answer(call, 200, ""));
+
+        System.setProperty("aws.disableEc2Metadata", "true");
+        try (var store = BackupStore.open(settings, Map.of("KUBERNETES_SERVICE_HOST", "x"), Duration.ofMinutes(1))) {
+            assertThatThrownBy(() -> store.delete("file"))
+                    .hasFieldOrPropertyWithValue("code", Code.STORE_MISCONFIGURED)
+                    .hasMessageContainingAll("no workload identity", "kvorum restart");
+        } finally {
+            System.clearProperty("aws.disableEc2Metadata");
+        }
     }
 
     @Test

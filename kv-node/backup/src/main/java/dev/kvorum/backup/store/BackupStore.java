@@ -40,7 +40,7 @@ public interface BackupStore extends AutoCloseable {
         return switch (settings.place()) {
             case Place.Directory(String path) ->
                 new TimedStore(DirectoryStore.open(path, settings.prefix(), environment), patience.multipliedBy(2));
-            case Place.S3 s3 -> S3Store.open(s3, settings.prefix(), patience);
+            case Place.S3 s3 -> S3Store.open(s3, settings.prefix(), environment, patience);
         };
     }
 

@@ -9,6 +9,7 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -32,11 +33,11 @@ final class S3Clients {
 
     private S3Clients() {}
 
-    static S3Client of(Place.S3 place, Duration patience) {
+    static S3Client of(Place.S3 place, Map<String, String> environment, Duration patience) {
         S3ClientBuilder client = S3Client.builder()
                 .region(Region.of(place.region()))
                 .defaultsMode(DefaultsMode.STANDARD)
-                .credentialsProvider(credentials(place.credentials()))
+                .credentialsProvider(credentials(place.credentials(), environment))
                 .httpClientBuilder(http(place.cas(), patience))
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
@@ -48,9 +49,9 @@ final class S3Clients {
         return client.build();
     }
 
-    private static AwsCredentialsProvider credentials(@Nullable AccessKey key) {
+    private static AwsCredentialsProvider credentials(@Nullable AccessKey key, Map<String, String> environment) {
         if (key == null) {
-            return WorkloadIdentity.ofThisProcess();
+            return WorkloadIdentity.ofThisProcess(environment);
         }
         return StaticCredentialsProvider.create(
                 key.sessionToken() == null

@@ -24,6 +24,12 @@ final class S3Failures {
     static BackupFailure of(String work, Exception failure) {
         if (failure instanceof AwsServiceException answer) {
             String word = word(answer);
+            if (word.matches("(?i).*(ObjectLock|Retention|Immutable).*")) {
+                return new BackupFailure(
+                        Code.STORE_DENIED,
+                        "cannot " + work + ": the bucket's retention lock forbids it; make the lock shorter than keep"
+                                + " (it answers " + answer.statusCode() + " " + word + ")");
+            }
             Code code = ofAnswer(answer.statusCode(), word);
             return told(code, work, ("it answers " + answer.statusCode() + " " + word).strip());
         }

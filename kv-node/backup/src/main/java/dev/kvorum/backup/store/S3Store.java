@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -40,17 +41,17 @@ final class S3Store implements BackupStore {
     private final Duration patience;
     private final boolean hasWorkloadIdentity;
 
-    private S3Store(Place.S3 place, String prefix, Duration patience) {
-        this.client = S3Clients.of(place, patience);
+    private S3Store(Place.S3 place, String prefix, Map<String, String> environment, Duration patience) {
+        this.client = S3Clients.of(place, environment, patience);
         this.bucket = place.bucket();
         this.prefix = prefix.isEmpty() ? "" : prefix + "/";
         this.patience = patience;
         this.hasWorkloadIdentity = place.credentials() == null;
     }
 
-    static BackupStore open(Place.S3 place, String prefix, Duration patience) {
+    static BackupStore open(Place.S3 place, String prefix, Map<String, String> environment, Duration patience) {
         try {
-            return new S3Store(place, prefix, patience);
+            return new S3Store(place, prefix, environment, patience);
         } catch (RuntimeException refused) {
             throw new BackupFailure(Code.STORE_MISCONFIGURED, "cannot use s3://" + place.bucket() + ": " + refused);
         }

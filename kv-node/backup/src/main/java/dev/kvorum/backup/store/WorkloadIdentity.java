@@ -1,5 +1,7 @@
 package dev.kvorum.backup.store;
 
+import dev.kvorum.core.backup.catalogue.BackupFailure;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -16,7 +18,7 @@ import software.amazon.awssdk.utils.SdkAutoCloseable;
  */
 record WorkloadIdentity(String source, AwsCredentialsProvider provider)
         implements AwsCredentialsProvider, SdkAutoCloseable {
-    static AwsCredentialsProvider ofThisProcess() {
+    static AwsCredentialsProvider ofThisProcess(Map<String, String> environment) {
         boolean hasKey = isSet(SdkSystemSetting.AWS_ACCESS_KEY_ID) && isSet(SdkSystemSetting.AWS_SECRET_ACCESS_KEY);
         if (!hasKey && isSet(SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE)) {
             return new WorkloadIdentity("STS", WebIdentityTokenFileCredentialsProvider.create());
@@ -27,6 +29,17 @@ record WorkloadIdentity(String source, AwsCredentialsProvider provider)
             return new WorkloadIdentity(
                     "the Pod Identity agent",
                     ContainerCredentialsProvider.builder().build());
+        }
+        boolean isPod = environment.containsKey("KUBERNETES_SERVICE_HOST");
+        if (isPod && !hasKey && !"false".equalsIgnoreCase(environment.get("AWS_EC2_METADATA_DISABLED"))) {
+            return () -> {
+                throw new BackupFailure(
+                        BackupFailure.Code.STORE_MISCONFIGURED,
+                        "this pod was given no workload identity. Give its ServiceAccount CLUSTER-nodes a Pod Identity"
+                                + " association or a role annotation, and run kvorum restart, because only new pods"
+                                + " get it. To use the host's role, set"
+                                + " AWS_EC2_METADATA_DISABLED=false in spec.pod.env");
+            };
         }
         return DefaultCredentialsProvider.builder().build();
     }
