@@ -59,6 +59,11 @@ public final class KeysCommand extends Subcommand {
         ask("replace-ca", "The operator publishes a new CA now, and switches to it after 30 days.");
     }
 
+    @Command(name = "switch-ca", description = "Ask the operator to serve the certificate of a newly published CA now.")
+    void switchCa() {
+        ask("switch-ca", "If a new CA is published, the nodes switch to it now. Applications need the present ca.crt.");
+    }
+
     private void requireOperatorsCertificate() {
         String own = Json.text(resources().cluster(), "spec", "security", "certificateSecret");
         if (!own.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.plan.keys;
 
+import dev.kvorum.crds.spec.Security;
 import dev.kvorum.keys.Credential;
 import dev.kvorum.keys.Issuer;
 import dev.kvorum.keys.Keys;
@@ -7,9 +8,12 @@ import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.desired.Stamp;
 import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.spec.Identity;
+import dev.kvorum.operator.plan.step.Finding;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,8 +23,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and renews the operator's CA and the doors' certificate. It waits for no node, because after a long stop none
- * may answer. Only the removal of a former CA from {@code ca.crt} waits, until no node shows a certificate of it.
+ * Makes and renews the operator's CA and the doors' certificate, and publishes each new CA before its certificate is
+ * served. It waits for no node, because after a long stop none may answer. Only the removal of a former CA from
+ * {@code ca.crt} waits, until no node shows a certificate of it.
  */
 final class DoorCertificate {
 
@@ -36,30 +41,59 @@ final class DoorCertificate {
     private final Observed seen;
     private final Lifetimes lifetimes;
     private final Instant now;
+    private final CaOverlap overlap;
+
+    /** Until when the present certificate stays in place of one from another CA. */
+    private Optional<Instant> heldUntil = Optional.empty();
 
     DoorCertificate(Observed seen, Lifetimes lifetimes, Instant now) {
         this.seen = seen;
         this.lifetimes = lifetimes;
         this.now = now;
+        this.overlap = new CaOverlap(lifetimes.caOverlap(), now);
+    }
+
+    /** The set with the CA and the certificate that are due now. Called once. */
+    KeySet next(KeySet set, UserSecrets supplied, List<String> pods) {
+        String secret = Security.of(seen.spec()).certificateSecret();
+        // The answers were lost with the CA, and an old request must not cut the next overlap short.
+        KeySet next = withCa(set.ca() == null ? Request.SWITCH_CA.answered(seen, set) : set);
+        next = secret == null ? withOwn(next) : withSupplied(next, supplied.certificate(secret, pods));
+        return Request.SWITCH_CA.answered(seen, overlap.noted(set, next));
+    }
+
+    /** Adds to the condition {@code Secure} when the nodes switch to a new CA. */
+    Finding told(KeySet set, Finding secure) {
+        return heldUntil
+                .or(() -> switchAt(set))
+                .map(time -> new Finding(
+                        secure.type(),
+                        secure.reason(),
+                        secure.message() + "; the nodes switch to the certificate of a new CA at "
+                                + time.truncatedTo(ChronoUnit.SECONDS)
+                                + ". If all applications have reloaded ca.crt, kvorum keys switch-ca does it now"))
+                .orElse(secure);
     }
 
     /** Makes, replaces or renews the CA, if that is due. */
-    KeySet withCa(KeySet set) {
+    private KeySet withCa(KeySet set) {
         Credential ca = set.ca();
         if (ca == null || Request.REPLACE_CA.isOpen(seen, set)) {
             KeySet answered = Request.REPLACE_CA.answered(seen, set);
             String name = "Kvorum CA " + Stamp.hash(List.of(seen.cluster().uid(), now.toString(), answered.notes()));
             KeySet replaced = answered.withCas(Issuer.ca(name, now), signer(set));
-            return set.keys().doors() == null ? replaced : replaced.noting(PUBLISHED, now);
+            return set.keys().doors() == null || Request.SWITCH_CA.isOpen(seen, set)
+                    ? replaced
+                    : replaced.noting(PUBLISHED, now);
         }
         Credential renewed = isAged(ca.leaf()) ? Issuer.renewed(ca, now) : ca;
-        return switchAt(set).filter(now::isBefore).isPresent()
+        return switchAt(set).filter(now::isBefore).isPresent() && !Request.SWITCH_CA.isOpen(seen, set)
                 ? set.withCas(renewed, set.formerCa())
                 : set.withCas(renewed, null).forgetting(PUBLISHED);
     }
 
     /** Keeps or renews a certificate of the operator's CA. */
-    KeySet withOwn(KeySet set) {
+    private KeySet withOwn(KeySet set) {
         X509Certificate newest = Objects.requireNonNull(set.ca()).leaf();
         Credential signer = signer(set);
         if (signer == null) {
@@ -71,6 +105,9 @@ final class DoorCertificate {
         if (present != null && !isDue(set, present.leaf(), signer.leaf())) {
             return showing(set, present, cas);
         }
+        if (isHeld(set, List.of(signer.leaf()), cas)) {
+            return publishing(set, cas);
+        }
         Credential signed = Issuer.signed(signer, names(seen.cluster()), now, lifetimes.certificate());
         KeySet noted = externalHost().map(host -> set.noting(EXTERNAL, host)).orElseGet(() -> set.forgetting(EXTERNAL));
         return Request.RENEW_CERTIFICATE.answered(
@@ -78,16 +115,60 @@ final class DoorCertificate {
     }
 
     /** While the user's Secret is bad, its last good certificate stays. If it never had one, the operator's serves. */
-    KeySet withSupplied(KeySet set, Optional<UserSecrets.Certificate> good) {
-        if (good.isPresent()) {
-            return showing(set, good.get().credential(), good.get().cas()).forgetting(SIGNED);
+    private KeySet withSupplied(KeySet set, Optional<UserSecrets.Certificate> good) {
+        if (good.isEmpty()) {
+            return set.keys().doors() == null || set.time(SIGNED).isPresent()
+                    ? adding(
+                            withOwn(set),
+                            set.trusted().stream()
+                                    .filter(ca -> overlap.isRecent(set, ca))
+                                    .toList())
+                    : set;
         }
-        return set.keys().doors() == null || set.time(SIGNED).isPresent() ? withOwn(set) : set;
+        Credential wanted = good.get().credential();
+        List<X509Certificate> cas = good.get().cas();
+        if (!isHeld(set, wanted.chain(), cas)) {
+            return showing(set, wanted, cas).forgetting(SIGNED);
+        }
+        List<X509Certificate> coming = cas.isEmpty() ? List.of(wanted.chain().getLast()) : cas;
+        return set.time(SIGNED).isPresent() ? adding(withOwn(set), coming) : publishing(set, coming);
+    }
+
+    /** Whether applications may rely on the present certificate, and cannot be expected to accept this chain yet. */
+    private boolean isHeld(KeySet set, List<X509Certificate> chain, List<X509Certificate> cas) {
+        Credential present = set.keys().doors();
+        if (present == null
+                || present.chain().equals(chain)
+                || !UserSecrets.names(present.leaf(), seen.cluster().clientHost())
+                || Request.SWITCH_CA.isOpen(seen, set)
+                // cert-manager may write its Secret some seconds after the KVCluster was created.
+                || (set.time(SIGNED).isPresent() && Identity.of(seen) instanceof Identity.Fresh)) {
+            return false;
+        }
+        Optional<Instant> end = overlap.end(set, chain, cas);
+        heldUntil = heldUntil.or(() -> end);
+        return end.isPresent();
+    }
+
+    /** Keeps the present certificate, which must stay valid for applications that get a {@code ca.crt} only now. */
+    private KeySet publishing(KeySet set, List<X509Certificate> coming) {
+        List<X509Certificate> present = set.trusted().isEmpty()
+                ? List.of(Objects.requireNonNull(set.keys().doors()).chain().getLast())
+                : set.trusted().stream()
+                        .filter(ca -> !overlap.isRecent(set, ca))
+                        .toList();
+        return set.trusting(union(coming, present));
+    }
+
+    private static KeySet adding(KeySet set, List<X509Certificate> coming) {
+        return set.trusting(union(set.trusted(), coming));
     }
 
     /** When the certificate must next be signed anew. */
     Optional<Instant> dueAt(KeySet set) {
-        return Stream.concat(renewAt(set).stream(), switchAt(set).stream()).min(Comparator.naturalOrder());
+        return Stream.of(renewAt(set), switchAt(set), heldUntil)
+                .flatMap(Optional::stream)
+                .min(Comparator.naturalOrder());
     }
 
     private boolean isDue(KeySet set, X509Certificate present, X509Certificate signer) {

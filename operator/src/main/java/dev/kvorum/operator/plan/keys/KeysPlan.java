@@ -47,14 +47,11 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         Security security = Security.of(seen.spec());
         KeySet present =
                 seen.keys().stored().map(set -> PeerKeys.adopted(seen, set)).orElseGet(() -> PeerKeys.first(seen));
-        KeySet next = doors.withCa(PeerKeys.next(seen, present, now));
-        next = security.certificateSecret() == null
-                ? doors.withOwn(next)
-                : doors.withSupplied(next, supplied.certificate(security.certificateSecret(), pods));
+        KeySet next = doors.next(PeerKeys.next(seen, present, now), supplied, pods);
         next = withRules(next, security, supplied, new ExternalAccess(seen));
         return new KeysPlan(
                 Step.proceed(NAME, new SecretWrites(seen, next).actions()),
-                Exposure.of(seen, next, supplied.problems()),
+                doors.told(next, Exposure.of(seen, next, supplied.problems())),
                 doors.dueAt(next)
                         .map(due -> Duration.between(now, due))
                         .filter(wait -> wait.isPositive() && wait.compareTo(SOON) < 0));

@@ -9,7 +9,8 @@ import java.util.Optional;
 enum Request {
     REPLACE_PEER_KEY("replace-peer-key"),
     RENEW_CERTIFICATE("renew-certificate"),
-    REPLACE_CA("replace-ca");
+    REPLACE_CA("replace-ca"),
+    SWITCH_CA("switch-ca");
 
     private final String word;
 

@@ -136,8 +136,12 @@ final class UserSecrets {
 
     /** False for a certificate in a Secret that was saved from a cluster with another name or namespace. */
     static boolean namesNodesOf(ClusterRef cluster, X509Certificate leaf) {
+        return names(leaf, cluster.host("*"));
+    }
+
+    static boolean names(X509Certificate leaf, String host) {
         try {
-            return dnsNames(leaf).contains(cluster.host("*"));
+            return covers(dnsNames(leaf), host);
         } catch (CertificateParsingException e) {
             return false;
         }

@@ -99,29 +99,81 @@ class DoorCertificateTest {
     }
 
     @Test
-    void usersCertificateIsCopiedAtOnceFollowedAndGivenUp() throws GeneralSecurityException {
+    void everyNewIssuerIsPublishedBeforeItsCertificateIsServed() throws GeneralSecurityException {
         Credential good = signed(NAMES, YEAR);
         ground.api.putSecret("kv", files(good));
-        ground.change(SUPPLIED);
-        ground.passOnce();
-        assertThat(shown()).isEqualTo(good.leaf());
-        assertThat(ground.runUntilIdle().keys().trusted()).containsExactly(company.leaf());
+        ground.apply(SUPPLIED);
+        assertOverlap(first, firstCa, company.leaf());
+
+        Credential other = Issuer.ca("other", ground.now());
+        Credential next = Issuer.signed(other, NAMES, ground.now(), YEAR);
+        ground.api.putSecret(
+                "kv", Map.of("tls.crt", next.chainPem(), "tls.key", next.keyPem(), "ca.crt", other.chainPem()));
+        ground.runAfter(REREAD);
+        assertOverlap(good.leaf(), company.leaf(), other.leaf());
+
+        ground.apply("security: {tls: Required, anonymous: false}");
+        assertOverlap(next.leaf(), other.leaf(), firstCa);
+    }
+
+    @Test
+    void theOverlapSurvivesABadSecretAndEndsLongBeforeTheFormerCertificate() {
+        Credential brief = signed(NAMES, Duration.ofDays(9));
+        useAtOnce(brief);
+        Credential other = Issuer.ca("other", ground.now());
+        Credential next = Issuer.signed(other, NAMES, ground.now(), YEAR);
+        var files = Map.of("tls.crt", next.chainPem(), "tls.key", next.keyPem(), "ca.crt", other.chainPem());
+        ground.api.putSecret("kv", files);
+        ground.runAfter(REREAD).runAfter(Duration.ofDays(2));
+        assertThat(shown()).isEqualTo(brief.leaf());
+
+        assertRefused(Map.of("tls.crt", "text"), "tls.key");
+        ground.api.putSecret("kv", files);
+        ground.runAfter(Duration.ofDays(1));
+        assertThat(shown()).isEqualTo(next.leaf());
+    }
+
+    @Test
+    void aRenewalByTheSameCaIsServedAtOnceAlsoWithoutCaCrt() {
+        useAtOnce(signed(NAMES, YEAR));
 
         Credential renewed = signed(NAMES, YEAR);
         ground.api.putSecret("kv", Map.of("tls.crt", renewed.chainPem(), "tls.key", renewed.keyPem(), "ca.crt", ""));
         assertThat(ground.runAfter(REREAD).keys().trusted()).isEmpty();
         assertThat(shown()).isEqualTo(renewed.leaf());
 
-        ground.change("security: {tls: Required, anonymous: false}");
-        assertThat(ground.runUntilIdle().keys().trusted()).containsExactly(firstCa);
-        shown().verify(firstCa.getPublicKey());
+        // An application that starts during the overlap trusts only ca.crt.
+        ground.apply("security: {tls: Required, anonymous: false}");
+        assertThat(shown()).isEqualTo(renewed.leaf());
+        assertThat(ground.keys().trusted()).containsExactlyInAnyOrder(renewed.leaf(), firstCa);
+    }
+
+    @Test
+    void aRequestEndsTheOverlapOfTheOperatorsCaToo() throws GeneralSecurityException {
+        ground.annotate("replace-ca", "now");
+        X509Certificate next = ground.runUntilIdle().keys().trusted().getLast();
+
+        ground.annotate("switch-ca", "now");
+        assertThat(ground.runUntilIdle().keys().trusted()).containsExactly(next);
+        shown().verify(next.getPublicKey());
+    }
+
+    @Test
+    void aNewClusterWhoseSecretIsLateNeedsNoOverlap() {
+        Ground young = Ground.ofThree();
+        young.change(SUPPLIED);
+        young.keepPending("demo-zone-a-0");
+        young.runUntilIdle().api.putSecret("kv", files(signed(NAMES, YEAR)));
+
+        assertThat(young.runAfter(REREAD).keys().trusted()).contains(company.leaf());
+        assertThat(Objects.requireNonNull(young.keys().keys().doors()).leaf().getIssuerX500Principal())
+                .isEqualTo(company.leaf().getSubjectX500Principal());
     }
 
     @Test
     void badSecretIsNamedWithItsCauseAndChangesNothing() {
         Credential good = signed(NAMES, YEAR);
-        ground.api.putSecret("kv", files(good));
-        ground.apply(SUPPLIED);
+        useAtOnce(good);
 
         assertRefused(files(signed(List.of("other.example"), YEAR)), "does not name demo-kv.default.svc");
         assertRefused(files(signed(List.of("*.default.svc"), YEAR)), "does not name demo-zone-a-0.demo-nodes");
@@ -160,6 +212,27 @@ class DoorCertificateTest {
 
         ground.change("security: {tls: Required, anonymous: false}");
         assertThat(ground.runUntilIdle().keys().keys().clientCas()).isEmpty();
+    }
+
+    private void useAtOnce(Credential credential) {
+        ground.api.putSecret("kv", files(credential));
+        ground.annotate("switch-ca", "now");
+        ground.apply(SUPPLIED);
+        assertThat(shown()).isEqualTo(credential.leaf());
+    }
+
+    private void assertOverlap(X509Certificate former, X509Certificate formerCa, X509Certificate nextCa)
+            throws GeneralSecurityException {
+        ground.restartOperator();
+        ground.runAfter(Duration.ofDays(29));
+        assertThat(shown()).isEqualTo(former);
+        assertThat(ground.keys().trusted()).containsExactlyInAnyOrder(formerCa, nextCa);
+        assertThat(ground.message(ConditionType.SECURE)).contains("keys switch-ca");
+
+        assertThat(ground.runAfter(Duration.ofDays(1)).keys().trusted()).containsExactly(nextCa);
+        shown().verify(nextCa.getPublicKey());
+        assertThat(ground.events("Warning"))
+                .noneMatch(event -> event.getMessage().contains("must reload"));
     }
 
     private void assertRefused(Map<String, String> files, String cause) {

@@ -111,6 +111,7 @@ class ExternalAccessTest {
         List<String> names = List.of("demo-kv.default.svc", "*.demo-nodes.default.svc", "*.example.org");
         Credential own = Issuer.signed(Issuer.ca("company", ground.now()), names, ground.now(), Duration.ofDays(9));
         ground.api.putSecret("kv", Map.of("tls.crt", own.chainPem(), "tls.key", own.keyPem()));
+        ground.annotate("switch-ca", "now");
         ground.apply("security: {tls: Required, anonymous: false, certificateSecret: kv}\n" + NAMED);
         assertThat(ground.message(ConditionType.READY)).contains("does not name kv.example.com");
 
