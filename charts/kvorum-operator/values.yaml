@@ -53,9 +53,9 @@ leaderElection:
   # Can be disabled only with one replica; an upgrade then stops the old operator before it starts the new one.
   enabled: true
   # A leader that crashed is replaced after this time; one that shuts down hands over at once.
-  leaseDurationSeconds: 15
+  leaseDurationSeconds: 60
   # A leader that cannot renew its Lease for this long exits. Must be below leaseDurationSeconds.
-  renewDeadlineSeconds: 10
+  renewDeadlineSeconds: 45
   # Interval between attempts to acquire or renew the Lease. Must be below renewDeadlineSeconds.
   retryPeriodSeconds: 2
 
@@ -64,8 +64,9 @@ polling:
   whileSettling: PT0.2S
   atRest: PT3S
 
+# On a busy host, the CPU request is the operator's share beside the nodes.
 resources:
-  requests: {cpu: 50m, memory: 256Mi}
+  requests: {cpu: 250m, memory: 256Mi}
   limits: {memory: 512Mi}
 
 podLabels: {}

@@ -120,17 +120,17 @@ spec:
         startupProbe:
           httpGet: {path: /health/live, port: http}
           periodSeconds: 1
-          timeoutSeconds: 2
-          failureThreshold: 120
+          timeoutSeconds: 5
+          failureThreshold: 900
         livenessProbe:
           httpGet: {path: /health/live, port: http}
           periodSeconds: 10
-          timeoutSeconds: 5
-          failureThreshold: 6
+          timeoutSeconds: 10
+          failureThreshold: 18
         readinessProbe:
           httpGet: {path: /health/ready, port: http}
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
           failureThreshold: 3
         resources:
           {{- toYaml .Values.resources | nindent 10 }}

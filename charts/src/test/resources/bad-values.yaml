@@ -16,8 +16,8 @@
 - {set: "watchNamespaces=orders", says: "/watchNamespaces"}
 - {set: "fullnameOverride=Kvorum", says: "/fullnameOverride"}
 - {set: "leaderElection.leaseDurationSeconds=0", says: "/leaderElection/leaseDurationSeconds"}
-- {set: "leaderElection.renewDeadlineSeconds=15", says: "a leader must give up before another may begin"}
-- {set: "leaderElection.retryPeriodSeconds=10", says: "a leader could not try twice"}
+- {set: "leaderElection.renewDeadlineSeconds=60", says: "a leader must give up before another may begin"}
+- {set: "leaderElection.retryPeriodSeconds=45", says: "a leader could not try twice"}
 - {set: "leaderElection.enabled=false", says: "two operators would act at once"}
 - {set: "serviceAccount.create=false", says: "name the account"}
 - {set: "polling.atRest=3s", says: "/polling/atRest"}

@@ -318,9 +318,9 @@ spec:
         - name: KVORUM_OPERATOR_LEASE_NAME
           value: kvorum-operator
         - name: KVORUM_OPERATOR_LEASE_DURATION
-          value: PT15S
+          value: PT60S
         - name: KVORUM_OPERATOR_LEASE_RENEW_DEADLINE
-          value: PT10S
+          value: PT45S
         - name: KVORUM_OPERATOR_LEASE_RETRY_PERIOD
           value: PT2S
         - name: KVORUM_OPERATOR_POLL_WHILE_SETTLING
@@ -332,23 +332,23 @@ spec:
         startupProbe:
           httpGet: {path: /health/live, port: http}
           periodSeconds: 1
-          timeoutSeconds: 2
-          failureThreshold: 120
+          timeoutSeconds: 5
+          failureThreshold: 900
         livenessProbe:
           httpGet: {path: /health/live, port: http}
           periodSeconds: 10
-          timeoutSeconds: 5
-          failureThreshold: 6
+          timeoutSeconds: 10
+          failureThreshold: 18
         readinessProbe:
           httpGet: {path: /health/ready, port: http}
           periodSeconds: 2
-          timeoutSeconds: 2
+          timeoutSeconds: 10
           failureThreshold: 3
         resources:
           limits:
             memory: 512Mi
           requests:
-            cpu: 50m
+            cpu: 250m
             memory: 256Mi
         securityContext:
           allowPrivilegeEscalation: false

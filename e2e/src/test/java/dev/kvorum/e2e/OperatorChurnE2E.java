@@ -50,7 +50,7 @@ class OperatorChurnE2E {
     }
 
     /**
-     * Sets the timing of the operators' leader election. With the default Lease of 15 s, the test would wait that long
+     * Sets the timing of the operators' leader election. With the default Lease of 60 s, the test would wait that long
      * for a new leader after each kill.
      */
     private void leaseSeconds(String lasts, String renewed, String retried) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
  */
 class OperatorE2E {
 
+    private static final Duration LEASE = Duration.ofSeconds(60);
     private static final Duration REPAIR_LIMIT = Duration.ofMinutes(1);
     private static final String OPERATORS = "kvorum-system";
 
@@ -78,14 +79,14 @@ class OperatorE2E {
 
         ground.killOperator();
 
-        ground.awaitOperatorAfter(operator, REPAIR_LIMIT);
+        ground.awaitOperatorAfter(operator, LEASE.plus(REPAIR_LIMIT));
         ground.awaitReady("demo", REPAIR_LIMIT);
         assertThat(ground.nodes("demo")).isEqualTo(before);
         assertThat(versions()).isEqualTo(resources);
     }
 
     /**
-     * An operator that gets SIGTERM must release its leader Lease. Otherwise the standby operator would have to wait 15
+     * An operator that gets SIGTERM must release its leader Lease. Otherwise the standby operator would have to wait 60
      * s for the Lease to expire.
      */
     @Test

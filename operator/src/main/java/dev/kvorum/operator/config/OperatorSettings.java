@@ -76,11 +76,11 @@ public interface OperatorSettings {
         String name();
 
         /** How long another operator must see no renewal before it may take the Lease. */
-        @WithDefault("PT15S")
+        @WithDefault("PT60S")
         Duration duration();
 
         /** How long the leader may fail to renew the Lease before it ends its own process. */
-        @WithDefault("PT10S")
+        @WithDefault("PT45S")
         Duration renewDeadline();
 
         /** Pause between two attempts to take or renew the Lease. */

@@ -48,8 +48,11 @@ public final class Leadership implements Fence {
     private final LeaseDoor door;
     private final ReadWriteLock writes = new ReentrantReadWriteLock();
     private final CountDownLatch over = new CountDownLatch(1);
-    private final Thread tries = Thread.ofVirtual().name("lease").unstarted(this::tryUntilOver);
-    private final Thread guard = Thread.ofVirtual().name("lease-guard").unstarted(this::guardUntilOver);
+
+    // Not virtual: busy virtual threads are never preempted, and would keep these from their two carriers.
+    private final Thread tries = Thread.ofPlatform().daemon().name("lease").unstarted(this::tryUntilOver);
+    private final Thread guard =
+            Thread.ofPlatform().daemon().name("lease-guard").unstarted(this::guardUntilOver);
     private volatile Runnable listener = () -> {};
     private volatile String trouble = "it has not tried to acquire the Lease yet";
     private volatile boolean isStopping;

@@ -20,10 +20,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sets {@code Degraded} for states that are normal for a moment, once they last: no metadata leader, and no
- * availability. A condition's own time does not tell how long, because {@code Available} is also False throughout a
- * sleep or a restore. So the times are kept in memory; a new operator counts again, but keeps what the status already
- * reports. May be used for several clusters at once.
+ * Sets {@code Degraded} for states that are normal for a moment, once they last: no metadata leader, a
+ * missing link, and no availability. A condition's own time does not tell how long, because {@code Available} is also
+ * False throughout a sleep or a restore. So the times are kept in memory; a new operator counts again, but keeps what
+ * the status already reports. May be used for several clusters at once.
  */
 public final class GracePeriods {
 
@@ -34,6 +34,8 @@ public final class GracePeriods {
 
     private enum State {
         NO_LEADER(10),
+        /** Links open slowly between nodes that have just started on busy hosts. */
+        CANNOT_REPLICATE(30),
         UNAVAILABLE_WITH_READY_PODS(10),
         /** Hosts may have to be provisioned, and images pulled. */
         UNAVAILABLE(300);
@@ -45,6 +47,10 @@ public final class GracePeriods {
         }
     }
 
+    /** The findings that are held back while their state is recent. */
+    private static final Map<State, Reason> HELD_BACK =
+            Map.of(State.NO_LEADER, Reason.NO_LEADER, State.CANNOT_REPLICATE, Reason.CANNOT_REPLICATE);
+
     private record Noted(Instant at, Map<State, Instant> ends) {}
 
     private final Map<ClusterRef, Noted> clusters = new ConcurrentHashMap<>();
@@ -55,9 +61,11 @@ public final class GracePeriods {
         Set<State> states = states(seen, plan, ring);
         Set<State> lasting = lasting(seen.cluster(), states, now);
         var remarks = new ArrayList<>(plan.remarks());
-        if (!lasting.contains(State.NO_LEADER) && !Served.is(seen.status(), ConditionType.DEGRADED, Reason.NO_LEADER)) {
-            remarks.removeIf(finding -> finding.reason() == Reason.NO_LEADER);
-        }
+        HELD_BACK.forEach((state, reason) -> {
+            if (!lasting.contains(state) && !Served.is(seen.status(), ConditionType.DEGRADED, reason)) {
+                remarks.removeIf(finding -> finding.reason() == reason);
+            }
+        });
         if (states.contains(State.UNAVAILABLE)
                 && remarks.stream().noneMatch(finding -> finding.type() == ConditionType.DEGRADED)) {
             Finding cause = cause(plan, ring);
@@ -78,9 +86,11 @@ public final class GracePeriods {
 
     private static Set<State> states(Observed seen, Plan plan, RingHealth ring) {
         Set<State> states = EnumSet.noneOf(State.class);
-        if (plan.remarks().stream().anyMatch(finding -> finding.reason() == Reason.NO_LEADER)) {
-            states.add(State.NO_LEADER);
-        }
+        HELD_BACK.forEach((state, reason) -> {
+            if (plan.remarks().stream().anyMatch(finding -> finding.reason() == reason)) {
+                states.add(state);
+            }
+        });
         // A blocked step sets Degraded by itself.
         boolean isExplained = (seen.spec().paused() && !ring.isFounded())
                 || plan.steps().stream().anyMatch(step -> step.verdict() instanceof Step.Verdict.Blocked)

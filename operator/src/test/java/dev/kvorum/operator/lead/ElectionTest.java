@@ -47,6 +47,20 @@ class ElectionTest {
     }
 
     @Test
+    void aHolderWithOtherSettingsIsAwaitedForTheDurationThatItHasWritten() {
+        Lease longer = lease("them", 1)
+                .edit()
+                .editSpec()
+                .withLeaseDurationSeconds(60)
+                .endSpec()
+                .build();
+
+        assertThat(election.onRead(0, longer)).isEqualTo(Move.WAIT);
+        assertThat(election.onRead(60_000, longer)).isEqualTo(Move.WAIT);
+        assertThat(election.onRead(60_001, longer)).isEqualTo(Move.TAKE);
+    }
+
+    @Test
     void leadershipEndsAtTheDeadlineAfterTheLastRenewalWasAskedFor() {
         election.onWritten(1000);
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinksTest {
 
     private static final String PRESENT = "kvorum/kv-node:present";
+    private static final Duration GRACE = Duration.ofSeconds(30);
     private static final String A = "demo-zone-a-0";
     private static final String B = "demo-zone-b-0";
     private static final String C = "demo-zone-c-0";
@@ -31,7 +32,7 @@ class LinksTest {
 
         ground.api.edit(
                 Pod.class, A, pod -> pod.getSpec().getContainers().getFirst().setImage(image));
-        ground.runUntilIdle();
+        ground.runUntilIdle().runAfter(GRACE);
 
         assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("False");
         assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
@@ -76,7 +77,7 @@ class LinksTest {
     void aTemplateWhoseNodeGetsNoLinkStopsAtOneNodeAndCanBeTakenBack() {
         Ground ground = running(3, PRESENT);
 
-        ground.apply("image: " + CLOSED);
+        ground.apply("image: " + CLOSED).runAfter(GRACE);
 
         assertThat(ground.images()).containsExactlyInAnyOrder(CLOSED, PRESENT, PRESENT);
         assertThat(ground.message(ConditionType.DEGRADED)).contains(A, "peer port");
@@ -92,11 +93,23 @@ class LinksTest {
         ground.nodes.links.cut(ground.address(B), ground.address(C));
         String before = ground.api.get(Pod.class, A).getMetadata().getUid();
 
-        ground.apply("image: kvorum/kv-node:next");
+        ground.apply("image: kvorum/kv-node:next").runAfter(GRACE);
 
         assertThat(ground.api.get(Pod.class, A).getMetadata().getUid()).isEqualTo(before);
         assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
         assertThat(ground.condition(ConditionType.DEGRADED).reason()).isEqualTo("CannotReplicate");
+    }
+
+    @Test
+    void aLinkThatOpensLateDegradesNothing() {
+        Ground ground = running(3, PRESENT);
+        ground.nodes.links.cut(ground.address(B), ground.address(C));
+
+        ground.runUntilIdle().runAfter(GRACE.minusSeconds(10));
+        assertThat(ground.condition(ConditionType.DEGRADED).status()).isEqualTo("False");
+
+        ground.runAfter(Duration.ofSeconds(10)).restartOperator();
+        ground.runUntilIdle().assertCondition(ConditionType.DEGRADED, "CannotReplicate", "peer port");
     }
 
     @Test
