@@ -307,8 +307,9 @@ spec:
                             type: "string"
                           workloadIdentity:
                             default: false
-                            description: "Authenticates with the pod's workload identity;\
-                              \ see pod.serviceAccountAnnotations."
+                            description: "Authenticates with the pod's workload identity,\
+                              \ that of the ServiceAccount `CLUSTER-nodes`. Switching\
+                              \ it on or off restarts the nodes."
                             type: "boolean"
                         required:
                         - "bucket"
@@ -1536,6 +1537,11 @@ spec:
                 description: "The backup to bootstrap a new cluster from, for disaster\
                   \ recovery. Ignored afterwards."
                 properties:
+                  acceptLoss:
+                    description: "Allows a backup ID that is partial or has later\
+                      \ recovery points, and any choice from a cluster that a restored\
+                      \ one has continued. Remove it after the bootstrap."
+                    type: "boolean"
                   at:
                     description: "Restores the last recovery point up to this time,\
                       \ such as 2027-01-05T09:00:00Z or 2027-01-05 10:00 Europe/Berlin.\
@@ -1553,8 +1559,9 @@ spec:
                     - type: "string"
                   backup:
                     default: "latest"
-                    description: "A backup ID, or latest for the newest completed\
-                      \ backup with the change log that follows it."
+                    description: "latest for the newest completed backup with the\
+                      \ change log that follows it, or the ID of a backup, which is\
+                      \ restored without the log."
                     maxLength: 64
                     pattern: "^(latest|[0-9]{8}T[0-9]{6}Z-[0-9a-f]+)$"
                     type: "string"
@@ -1572,6 +1579,13 @@ spec:
                     anyOf:
                     - type: "integer"
                     - type: "string"
+                  clusterId:
+                    description: "If several clusters have written to the prefix,\
+                      \ the one to restore: its former status.clusterId, as RestoreRefused\
+                      \ and BackupPrefixShared show it."
+                    maxLength: 253
+                    minLength: 1
+                    type: "string"
                   ifNone:
                     default: "Fail"
                     description: "What to do if the store has no backup. Fail does\
@@ -1649,8 +1663,9 @@ spec:
                             type: "string"
                           workloadIdentity:
                             default: false
-                            description: "Authenticates with the pod's workload identity;\
-                              \ see pod.serviceAccountAnnotations."
+                            description: "Authenticates with the pod's workload identity,\
+                              \ that of the ServiceAccount `CLUSTER-nodes`. Switching\
+                              \ it on or off restarts the nodes."
                             type: "boolean"
                         required:
                         - "bucket"

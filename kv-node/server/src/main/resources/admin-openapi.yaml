@@ -758,6 +758,8 @@ components:
         before: {type: string, format: date-time}
         at: {type: string, description: 'A time with a zone, or `latest`. In place of `backup` and `before`.'}
         ifNone: {type: string, enum: [fail, empty]}
+        clusterId: {type: string, description: Only the backups and the change log of this cluster count.}
+        acceptLoss: {type: boolean, description: 'Allows a partial backup, an id with later points, or a cluster that has a successor.'}
     Load:
       type: object
       required: [founding]

@@ -33,6 +33,7 @@ final class ReferencePages {
             | `kvorum.dev/replace-peer-key` | Rotates the key that secures traffic between nodes, once all respond. |
             | `kvorum.dev/renew-certificate` | Renews the server certificate, if the operator issued it. |
             | `kvorum.dev/replace-ca` | Publishes a new CA beside the old one, and switches to it after 30 days. |
+            | `kvorum.dev/switch-ca` | Serves the certificate of a newly published CA now. |
 
             ## Annotations for volumes
 

@@ -89,7 +89,7 @@ class SoakE2E {
             Ended ended = soak(store);
             List<Measure> grown = grownOn(ended.survivor);
             verifyRestored("replayed", "at: '" + ended.lastPoint + "'", store, ended.load);
-            verifyRestored("restored", "backup: " + ended.lastBackup, store, ended.load);
+            verifyRestored("restored", "acceptLoss: true, backup: " + ended.lastBackup, store, ended.load);
             assertThat(misses).as("the misses").isEmpty();
             assertThat(grown).as("what has grown").isEmpty();
             writePage("passed");

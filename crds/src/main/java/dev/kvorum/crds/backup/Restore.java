@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(value = BackupRules.AT_RULE, message = BackupRules.AT_AND_MORE)
 public record Restore(
         @JsonPropertyDescription(
-                "A backup ID, or latest for the newest completed backup with the change log that follows it.")
+                "latest for the newest completed backup with the change log that follows it, or the ID of a backup,"
+                        + " which is restored without the log.")
         @Default(Restore.LATEST)
         @Size(max = 64)
         @Pattern(BackupRules.ID)
@@ -36,6 +37,17 @@ public record Restore(
         @ValidationRule(value = BackupRules.ZONE_RULE, message = "spec.restore.before" + BackupRules.NO_ZONE)
         @Nullable
         String before,
+
+        @JsonPropertyDescription("If several clusters have written to the prefix, the one to restore: its former"
+                + " status.clusterId, as RestoreRefused and BackupPrefixShared show it.")
+        @Size(min = 1, max = 253)
+        @Nullable
+        String clusterId,
+
+        @JsonPropertyDescription("Allows a backup ID that is partial or has later recovery points, and any choice from"
+                + " a cluster that a restored one has continued. Remove it after the bootstrap.")
+        @Nullable
+        Boolean acceptLoss,
 
         @JsonPropertyDescription("What to do if the store has no backup. Fail does not"
                 + " bootstrap the cluster; Empty bootstraps an empty one.")

@@ -85,7 +85,8 @@ public record Store(
             String credentialsSecret,
 
             @JsonPropertyDescription(
-                    "Authenticates with the pod's workload identity; see pod.serviceAccountAnnotations.")
+                    "Authenticates with the pod's workload identity, that of the ServiceAccount `CLUSTER-nodes`."
+                            + " Switching it on or off restarts the nodes.")
             @Default("false")
             Boolean workloadIdentity) {
 

@@ -1,6 +1,7 @@
 package dev.kvorum.backup;
 
 import dev.kvorum.backup.store.BackupStore;
+import dev.kvorum.core.backup.catalogue.Activity;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
@@ -12,6 +13,7 @@ import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.catalogue.StoredRange;
 import dev.kvorum.core.backup.catalogue.Summary;
 import dev.kvorum.core.backup.log.PointName;
+import dev.kvorum.core.backup.restore.BackupChoice;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
@@ -93,6 +95,44 @@ public final class Archive implements AutoCloseable {
                                 .findFirst()
                                 .stream())
                 .toList();
+    }
+
+    /** All that a new cluster needs to choose its backup. */
+    public BackupChoice.Listing listing() {
+        Catalogue catalogue = catalogue();
+        Map<String, List<PointName>> logs = logs(catalogue.backups().stream()
+                .map(each -> each.ref().clusterId())
+                .distinct()
+                .toList());
+        Map<String, Activity> activities = new TreeMap<>();
+        logs.forEach((cluster, names) -> activities.put(
+                cluster,
+                new Activity(
+                        names.isEmpty() ? 0 : names.getLast().timeMs(),
+                        !names.isEmpty() && log(cluster).hasChanges(),
+                        outlived(cluster))));
+        return new BackupChoice.Listing(catalogue, logs, activities);
+    }
+
+    /**
+     * Records that this cluster still runs after those have written to the prefix. Without a change log, nothing else
+     * would show it before its next backup, and a restored copy would pass for its successor.
+     */
+    public void noteOutlived(String clusterId, List<String> others) {
+        List<String> noted = others.isEmpty() ? List.of() : outlived(clusterId);
+        others.stream()
+                .filter(other -> !noted.contains(other))
+                .forEach(other -> carrier.put(outlivedOf(clusterId) + BackupRef.escaped(other), new byte[] {'\n'}));
+    }
+
+    private List<String> outlived(String clusterId) {
+        return store.list(outlivedOf(clusterId)).fileSizes().keySet().stream()
+                .flatMap(name -> BackupRef.clusterOf(name).stream())
+                .toList();
+    }
+
+    private static String outlivedOf(String clusterId) {
+        return new BackupRef(clusterId, "outlived").file("");
     }
 
     /** The change log of one cluster. It needs no closing, and is of no use once this archive is closed. */

@@ -3,6 +3,7 @@ package dev.kvorum.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.backup.catalogue.Activity;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
@@ -262,6 +263,17 @@ class ArchiveIT {
 
         assertFails(() -> plain.catalogue().latestFor("", OptionalLong.empty()), Code.NEWER_FORMAT, file(".json"));
         assertThat(plain.catalogue().expired("a/b", Long.MAX_VALUE, 0)).isEmpty();
+    }
+
+    @Test
+    void aListingShowsWhomAClusterHasOutlived() throws IOException {
+        replica.backUp(plain, null, 1);
+        plain.noteOutlived("a/b", List.of("drill/1"));
+        plain.noteOutlived("a/b", List.of("drill/1", "other"));
+
+        assertThat(plain.listing().activities())
+                .containsOnly(Map.entry("a/b", new Activity(0, false, List.of("drill/1", "other"))));
+        assertThat(plain.catalogue().remains()).isEmpty();
     }
 
     @Test

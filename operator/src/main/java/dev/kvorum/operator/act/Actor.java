@@ -163,12 +163,13 @@ public class Actor {
         }
         if (action instanceof Action.Load load
                 && load.order() instanceof LoadOrder.Search search
-                && search.at() != null
+                && (search.at() != null || search.clusterId() != null || search.acceptLoss() != null)
                 && e.isRefusal()) {
             return new Finding(
                     ConditionType.DEGRADED,
                     Reason.RESTORE_REFUSED,
-                    "spec.restore.at needs nodes of 0.4.0 or later; check spec.image (" + why + ")");
+                    "spec.restore.at needs nodes of 0.4.0 or later, and clusterId and acceptLoss those of 0.5.0;"
+                            + " check spec.image (" + why + ")");
         }
         if (e.isRefusal()) {
             return new Finding(

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId null while the volume is empty
  * @param nodeId null while the node has not reported its id
  * @param ranAs hash of the pod settings with which a node last ran on the volume; null if unknown
+ * @param restore see {@link ClusterRef#RESTORE}
  */
 public record ClaimMark(
         String claim,
@@ -21,6 +22,7 @@ public record ClaimMark(
         @Nullable String clusterId,
         @Nullable String nodeId,
         @Nullable String ranAs,
+        @Nullable String restore,
         boolean isRetired,
         boolean isGivenUp,
         boolean isSecured) {
@@ -30,6 +32,7 @@ public record ClaimMark(
         put(annotations, ClusterRef.CLUSTER_ID, clusterId);
         put(annotations, ClusterRef.NODE_ID, nodeId);
         put(annotations, ClusterRef.RAN_AS, ranAs);
+        put(annotations, ClusterRef.RESTORE, restore);
         put(annotations, ClusterRef.RETIRED, isRetired ? "true" : null);
         put(annotations, ClusterRef.REPLACE, isGivenUp ? "true" : null);
         put(annotations, ClusterRef.SECURED, isSecured ? "true" : null);

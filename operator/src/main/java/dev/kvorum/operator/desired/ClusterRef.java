@@ -77,6 +77,9 @@ public record ClusterRef(String namespace, String name, String uid) {
      */
     public static final String SECURED = "kvorum.dev/secured";
 
+    /** Annotation of a volume claim: a hash of the {@code spec.restore} from which its cluster was bootstrapped. */
+    public static final String RESTORE = "kvorum.dev/restore";
+
     /** Annotation of a pod. When it changes, the kubelet delivers the keys at once, and not up to 90 s later. */
     public static final String KEYS_HASH = "kvorum.dev/keys-hash";
 

@@ -154,7 +154,22 @@ public record ZoneSettings(
     }
 
     public ZoneSettings withArchitecture(@Nullable String only) {
-        return Objects.equals(only, architecture) ? this : with(volumeSize, storageClassName, only);
+        return Objects.equals(only, architecture) ? this : with(pod, volumeSize, storageClassName, only);
+    }
+
+    public ZoneSettings withPodAnnotation(String name, String value) {
+        var annotations = new TreeMap<>(pod.annotations());
+        annotations.put(name, value);
+        var annotated = new PodSettings(
+                pod.tolerations(),
+                pod.affinity(),
+                pod.priorityClassName(),
+                pod.imagePullSecrets(),
+                pod.labels(),
+                annotations,
+                pod.serviceAccountAnnotations(),
+                pod.env());
+        return with(annotated, volumeSize, storageClassName, architecture);
     }
 
     public boolean names(String zone) {
@@ -212,16 +227,16 @@ public record ZoneSettings(
     }
 
     public ZoneSettings withVolume(String size, @Nullable String className) {
-        return with(size, className, architecture);
+        return with(pod, size, className, architecture);
     }
 
-    private ZoneSettings with(String size, @Nullable String className, @Nullable String only) {
+    private ZoneSettings with(PodSettings pods, String size, @Nullable String className, @Nullable String only) {
         return new ZoneSettings(
                 rendering,
                 image,
                 resources,
                 config,
-                pod,
+                pods,
                 size,
                 className,
                 zones,

@@ -15,7 +15,10 @@ public sealed interface LoadOrder {
             @Nullable String backup,
             @Nullable String before,
             @Nullable String at,
-            String ifNone) implements LoadOrder {}
+            String ifNone,
+            @Nullable String clusterId,
+            @Nullable Boolean acceptLoss)
+            implements LoadOrder {}
 
     /** Loads the node's shards of the document's origin. */
     record Load(String name, BootstrapDocument founding) implements LoadOrder {}

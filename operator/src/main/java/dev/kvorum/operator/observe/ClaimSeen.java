@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param nodeId id of the node whose data the volume holds
  * @param ranAs hash of the pod settings with which a node last ran on the volume, see {@link
  *     dev.kvorum.operator.desired.ZoneSettings#mark}
+ * @param restore its annotation {@link ClusterRef#RESTORE}
  * @param isGivenUp whether the claim has the annotation {@link ClusterRef#REPLACE}
  * @param isSecured whether it has the annotation {@link ClusterRef#SECURED}
  * @param owners uids of the objects that own the claim
@@ -33,6 +34,7 @@ public record ClaimSeen(
         @Nullable String clusterId,
         @Nullable String nodeId,
         @Nullable String ranAs,
+        @Nullable String restore,
         boolean isRetired,
         boolean isGivenUp,
         boolean isSecured,
@@ -52,6 +54,7 @@ public record ClaimSeen(
                 annotations.get(ClusterRef.CLUSTER_ID),
                 annotations.get(ClusterRef.NODE_ID),
                 annotations.get(ClusterRef.RAN_AS),
+                annotations.get(ClusterRef.RESTORE),
                 annotations.containsKey(ClusterRef.RETIRED),
                 "true".equals(annotations.get(ClusterRef.REPLACE)),
                 annotations.containsKey(ClusterRef.SECURED),

@@ -15,6 +15,7 @@ import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Founding;
 import dev.kvorum.operator.plan.spec.Identity;
 import dev.kvorum.operator.plan.step.Step;
+import dev.kvorum.operator.plan.store.PodIdentity;
 import dev.kvorum.operator.plan.volumes.Remake;
 import dev.kvorum.operator.plan.volumes.VolumeGrowth;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -78,7 +79,7 @@ record DesiredState(
         ZoneSettings wanted = KeysPlan.goesWithoutKeys(seen)
                 ? ZoneSettings.withoutKeys(seen.spec(), site.nodeImage(), site.users())
                 : ZoneSettings.of(seen.spec(), site.nodeImage(), site.users());
-        return wanted.withArchitecture(architecture(wanted.image(), seen, site));
+        return PodIdentity.added(seen, wanted).withArchitecture(architecture(wanted.image(), seen, site));
     }
 
     /**

@@ -13,6 +13,7 @@ import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
 import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.replace.Replacement;
+import dev.kvorum.operator.plan.restore.RestoreCheck;
 import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Buckets;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
@@ -79,6 +80,9 @@ final class Findings {
         remarks.sayZonesTogether();
         remarks.findings.addAll(Sizing.findings(followed.seen()));
         remarks.findings.addAll(Reach.findings(followed.seen()));
+        new RestoreCheck(followed.seen())
+                .obstacle()
+                .ifPresent(why -> remarks.say(ConditionType.UPDATE_AVAILABLE, Reason.RESTORE_BLOCKED, why));
         remarks.sayBuckets();
         remarks.sayTemplate();
         remarks.sayRolling();

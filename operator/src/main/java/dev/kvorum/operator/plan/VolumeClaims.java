@@ -6,12 +6,14 @@ import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.restore.RestoreCheck;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Annotates each PersistentVolumeClaim with the cluster and the node whose data it holds. Also deletes the claims of
@@ -21,15 +23,17 @@ final class VolumeClaims {
     private VolumeClaims() {}
 
     static Step mark(Observed seen, DesiredState desired) {
+        String restore = new RestoreCheck(seen).mark();
         return Step.proceed(
                 "mark claims",
                 seen.claims().stream()
-                        .flatMap(claim -> mark(seen, desired, claim).stream())
+                        .flatMap(claim -> mark(seen, desired, claim, restore).stream())
                         .<Action>map(Action.MarkClaim::new)
                         .toList());
     }
 
-    private static Optional<PersistentVolumeClaim> mark(Observed seen, DesiredState desired, ClaimSeen claim) {
+    private static Optional<PersistentVolumeClaim> mark(
+            Observed seen, DesiredState desired, ClaimSeen claim, @Nullable String restore) {
         Optional<NodeReport> report =
                 pod(seen, claim).flatMap(pod -> pod.answer().heard()).filter(node -> node.clusterId() != null);
         var mark = new ClaimMark(
@@ -38,6 +42,7 @@ final class VolumeClaims {
                 report.map(NodeReport::clusterId).orElse(claim.clusterId()),
                 report.map(NodeReport::id).orElse(claim.nodeId()),
                 report.isPresent() ? ranAs(seen, claim).orElse(claim.ranAs()) : claim.ranAs(),
+                report.isPresent() ? restore : claim.restore(),
                 isRetired(seen, desired, claim),
                 isGivenUp(seen, desired, claim),
                 claim.isSecured() || (report.isPresent() && usesPeerKey(seen)));
@@ -58,6 +63,7 @@ final class VolumeClaims {
         return Objects.equals(mark.clusterId(), claim.clusterId())
                 && Objects.equals(mark.nodeId(), claim.nodeId())
                 && Objects.equals(mark.ranAs(), claim.ranAs())
+                && Objects.equals(mark.restore(), claim.restore())
                 && mark.isSecured() == claim.isSecured()
                 && mark.isRetired() == claim.isRetired()
                 && (claim.isGivenUp() || !mark.isGivenUp())

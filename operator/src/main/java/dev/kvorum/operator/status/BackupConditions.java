@@ -1,16 +1,13 @@
 package dev.kvorum.operator.status;
 
 import dev.kvorum.crds.backup.Restore;
-import dev.kvorum.keys.backup.Times;
-import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Origin;
 import dev.kvorum.operator.node.jobs.JobsReport.OtherCluster;
 import dev.kvorum.operator.observe.Observed;
-import dev.kvorum.operator.plan.spec.RestoreTimes;
+import dev.kvorum.operator.plan.restore.RestoreCheck;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Plan;
 import dev.kvorum.operator.plan.step.Reason;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +16,7 @@ import java.util.stream.Collectors;
 /** The conditions that only a cluster with {@code spec.backup} or {@code spec.restore} has. */
 record BackupConditions(Observed seen, Conditions conditions) {
     private static final String ONLY_AT_BOOTSTRAP = "spec.restore acts only when a new KVCluster starts on new PVCs."
-            + " To write a backup into the running cluster, apply a KVRestore with its id from kvorum backup list";
+            + " To write a backup into the running cluster, apply a KVRestore";
 
     void add(BackupReport backups, Plan plan) {
         backups.finding().ifPresent(found -> {
@@ -52,35 +49,26 @@ record BackupConditions(Observed seen, Conditions conditions) {
                 ConditionType.BACKUP_PREFIX_SHARED,
                 "True",
                 Reason.FOREIGN_BACKUPS,
-                "the prefix holds backups of other clusters. If this cluster should have their data,"
-                        + " restore one by its id."
-                        + " Otherwise give each its own spec.backup.store.prefix,"
-                        + " and move or delete their directories: "
+                "the prefix holds backups of other clusters. If this cluster should have the data of one, delete this"
+                        + " KVCluster and its nodes' PVCs, and apply it with that clusterId in spec.restore, which"
+                        + " restores its newest backup and its change log. Otherwise give each its own"
+                        + " spec.backup.store.prefix, and move or delete the directories of these names. They are "
                         + others.stream()
-                                .map(other -> "%s has backup %s in %s"
+                                .map(other -> "clusterId: %s (%s, last backup %s)"
                                         .formatted(
+                                                other.clusterId(),
                                                 Objects.requireNonNullElse(other.clusterName(), "a cluster"),
-                                                other.id(),
-                                                other.clusterId()))
+                                                other.id()))
                                 .collect(Collectors.joining(", ")));
     }
 
-    /** The spec may have changed since the bootstrap. */
-    private static boolean isAsked(Origin origin, Restore asked) {
-        try {
-            return new RestoreTimes(asked)
-                    .at()
-                    .map(time -> origin.point() != null
-                            && !Instant.parse(origin.point()).isAfter(time))
-                    .orElseGet(() -> List.of(Restore.LATEST, origin.backup()).contains(asked.backup()));
-        } catch (Times.Invalid reportedAsInvalidSpec) {
-            return false;
-        }
-    }
-
     private void judgeRestore(Restore asked) {
-        Optional<Origin> loaded = seen.document().map(BootstrapDocument::origin);
-        if (loaded.filter(origin -> isAsked(origin, asked)).isPresent()) {
+        var check = new RestoreCheck(seen);
+        Optional<String> obstacle = check.obstacle();
+        Optional<Origin> loaded = check.loaded();
+        if (obstacle.isPresent()) {
+            conditions.add(ConditionType.RESTORED, "False", Reason.RESTORE_BLOCKED, obstacle.get());
+        } else if (loaded.isPresent()) {
             conditions.add(
                     ConditionType.RESTORED,
                     "True",

@@ -116,7 +116,7 @@ class SchedulesTest {
         shared.jobs.isSurveying = false;
         shared.jobs.others = List.of(new JobsReport.OtherCluster("uid", "staging/demo", "its-last"));
         shared.passOnce();
-        assertThat(shared.message(ConditionType.BACKUP_PREFIX_SHARED)).contains("staging/demo", "its-last");
+        assertThat(shared.message(ConditionType.BACKUP_PREFIX_SHARED)).contains("staging/demo", "clusterId: uid");
         assertThat(shared.jobs.accepted()).isEmpty();
 
         shared.jobs.others = null;

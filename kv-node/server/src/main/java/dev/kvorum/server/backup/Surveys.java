@@ -3,10 +3,12 @@ package dev.kvorum.server.backup;
 import dev.kvorum.backup.Archive;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.Lineage;
+import dev.kvorum.core.backup.catalogue.Summary;
 import dev.kvorum.core.backup.catalogue.Survey;
 import dev.kvorum.keys.backup.BackupFiles;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.thread.Clock;
+import java.util.List;
 
 /** Looks for other clusters under the prefix, while somebody asks: once a minute, and after each job. */
 final class Surveys {
@@ -50,11 +52,17 @@ final class Surveys {
 
     private Survey look(BackupFiles store, Lineage lineage) {
         try (Archive archive = work.open(store)) {
-            return new Survey(
-                    archive.newestBeside(lineage.clusterId()).stream()
-                            .filter(each -> !lineage.includes(each.ref()))
-                            .toList(),
-                    false);
+            List<Summary> others = archive.newestBeside(lineage.clusterId()).stream()
+                    .filter(each -> !lineage.includes(each.ref()))
+                    .toList();
+            try {
+                archive.noteOutlived(
+                        lineage.clusterId(),
+                        others.stream().map(each -> each.ref().clusterId()).toList());
+            } catch (BackupFailure repeatedByTheNextSurvey) {
+                // A store that may only be read still shows the others.
+            }
+            return new Survey(others, false);
         } catch (BackupFailure reportedByTheNextJob) {
             return Survey.NONE;
         }

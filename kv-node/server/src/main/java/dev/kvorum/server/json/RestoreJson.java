@@ -24,14 +24,23 @@ public final class RestoreJson {
 
     private static BackupChoice choice(JsonFields fields) {
         OptionalLong atMs = PointsJson.at(fields);
+        // The latest backup includes its log anyway.
+        boolean isAnyTime = atMs.equals(OptionalLong.of(JobOrder.ANY_TIME));
         var choice = new BackupChoice(
                 fields.has("backup") ? fields.text("backup") : Catalogue.LATEST,
                 fields.has("before") ? fields.parsed("before", RestoreJson::time) : OptionalLong.empty(),
                 fields.has("ifNone") ? fields.parsed("ifNone", RestoreJson::ifNone) : BackupChoice.IfNone.FAIL,
-                atMs);
-        // The latest backup includes its log anyway.
-        return atMs.equals(OptionalLong.of(JobOrder.ANY_TIME))
-                ? new BackupChoice(choice.backup(), choice.beforeMs(), choice.ifNone())
+                atMs,
+                fields.has("clusterId") ? fields.text("clusterId") : null,
+                fields.has("acceptLoss") && fields.bool("acceptLoss"));
+        return isAnyTime
+                ? new BackupChoice(
+                        choice.backup(),
+                        choice.beforeMs(),
+                        choice.ifNone(),
+                        OptionalLong.empty(),
+                        choice.clusterId(),
+                        choice.acceptsLoss())
                 : choice;
     }
 

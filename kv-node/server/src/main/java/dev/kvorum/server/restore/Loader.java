@@ -4,7 +4,6 @@ import dev.kvorum.backup.Archive;
 import dev.kvorum.backup.Pacing;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
-import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.restore.BackupChoice;
@@ -95,28 +94,12 @@ public final class Loader implements RestoreControl {
     public void search(String name, BackupChoice choice) {
         begin(new Work(choice, new Status(name, Phase.SEARCHING, null, 0, 0, null)), work -> {
             try (Archive archive = open()) {
-                Bootstrap.Origin found = choose(choice, archive)
+                Bootstrap.Origin found = choice.in(archive.listing(), archive.clusterName())
                         .map(source -> originOf(source, archive, _ -> isWanted(work)))
                         .orElse(null);
                 return new Status(name, found == null ? Phase.NONE : Phase.FOUND, found, 0, 0, null);
             }
         });
-    }
-
-    private static Optional<RestoreSource> choose(BackupChoice choice, Archive archive) {
-        Catalogue catalogue = archive.catalogue();
-        if (!choice.includesLog()) {
-            return choice.in(catalogue, archive.clusterName()).map(backup -> new RestoreSource(backup, null));
-        }
-        List<String> clusters = catalogue.backups().stream()
-                .map(each -> each.ref().clusterId())
-                .distinct()
-                .toList();
-        return choice.withLog(
-                catalogue,
-                archive.clusterName(),
-                archive.logs(clusters),
-                id -> archive.log(id).hasChanges());
     }
 
     private static Bootstrap.Origin originOf(RestoreSource source, Archive archive, Pacing pacing) {

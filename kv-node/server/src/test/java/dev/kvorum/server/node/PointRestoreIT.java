@@ -76,8 +76,9 @@ class PointRestoreIT {
         try (var nodes = new LoopbackNodes(directory.resolve("second"), Map.of("KV_NODE_KEYS", keys.toString()), 1);
                 var admin = new Administrator(nodes)) {
             nodes.buckets.add(BucketSettings.shardedRedis("redis"));
-            JsonObject latest =
-                    await(admin, "search", new JsonObject(), "found").getJsonObject("origin");
+            JsonObject latest = await(admin, "search", JsonObject.of("clusterId", "first"), "found")
+                    .getJsonObject("origin");
+            assertAnIdNeedsConsent(admin, latest);
             assertThat(latest.getString("point")).isGreaterThan(good);
             nodes.buckets.addAll(
                     List.of(BucketSettings.shardedRedis("undone"), BucketSettings.shardedRedis("present")));
@@ -107,6 +108,17 @@ class PointRestoreIT {
                     .isEqualTo(good);
             assertThat(ask(nodes, "ancestral", READS)).isEqualTo(before);
         }
+    }
+
+    private static void assertAnIdNeedsConsent(Administrator admin, JsonObject latest) {
+        var byId = JsonObject.of("backup", latest.getString("backup").replaceFirst("_.*", ""));
+        admin.ask(0, "POST", "cluster/search", byId.encode());
+        Supplier<JsonObject> status = () -> admin.get(0, "node").getJsonObject("restore");
+        LoopbackNodes.awaitTrue("the search names a cause", () -> status.get().getValue("cause") != null);
+        assertThat(status.get().encode()).contains("data_left_out", "clusterId: first");
+
+        JsonObject alone = await(admin, "search", byId.put("acceptLoss", true), "found");
+        assertThat(alone.getJsonObject("origin").getString("point")).isNull();
     }
 
     private static void loadOnceTheOldKeyIsAdded(

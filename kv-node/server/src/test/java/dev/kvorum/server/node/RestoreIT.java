@@ -291,6 +291,7 @@ class RestoreIT {
             assertThat(job(source, "backups/latest/rehearsals", "{}").getString("backup"))
                     .isEqualTo(latest.getString("id"));
             awaitTrue("the copy is noticed", () -> admin.get(0, "jobs").encode().contains("\"clusterId\":\"second\""));
+            assertThat(directory.resolve("store/first/outlived/second")).exists();
         }
     }
 

@@ -44,21 +44,20 @@ public record LostVolumes(Observed seen, List<String> pods) {
                 + Optional.ofNullable(seen.status())
                         .map(KVClusterStatus::backup)
                         .flatMap(status -> newestPoint(status).or(() -> lastBackup(status)))
+                        // The status lags behind the store, so its time or id would lose writes.
+                        .map(newest -> " with spec.restore.backup: latest, which restores " + newest + " or later")
                         .orElse(". No backup of it is known, so it starts empty unless spec.restore finds one");
     }
 
-    /** The status lags behind the store, so its time would lose writes that {@code latest} restores. */
     private static Optional<String> newestPoint(BackupStatus status) {
         String backup = status.lastCompleted();
         return Optional.ofNullable(status.continuous())
                 .map(ContinuousStatus::newestPoint)
                 .filter(point -> backup == null || Instant.parse(point).isAfter(Instant.parse(backup)))
-                .map(point -> " with spec.restore.backup: latest, which restores its newest recovery point, " + point
-                        + " or later");
+                .map(point -> "its newest recovery point, " + point);
     }
 
     private static Optional<String> lastBackup(BackupStatus status) {
-        return Optional.ofNullable(status.lastCompletedId())
-                .map(id -> " with spec.restore.backup: " + id + ", its last completed backup");
+        return Optional.ofNullable(status.lastCompletedId()).map(id -> "its last completed backup, " + id);
     }
 }

@@ -132,12 +132,14 @@ public final class Restoring {
     private LoadOrder search() {
         var times = new RestoreTimes(wish);
         String ifNone = Founding.word(wish.ifNone());
+        // Older nodes refuse a field that they do not know.
+        Boolean acceptLoss = Boolean.TRUE.equals(wish.acceptLoss()) ? Boolean.TRUE : null;
         if (wish.at() != null) {
             String at = times.at().map(Times::format).orElse(Restore.LATEST);
-            return new LoadOrder.Search(searchName, null, null, at, ifNone);
+            return new LoadOrder.Search(searchName, null, null, at, ifNone, wish.clusterId(), acceptLoss);
         }
         String before = times.before().map(Instant::toString).orElse(null);
-        return new LoadOrder.Search(searchName, wish.backup(), before, null, ifNone);
+        return new LoadOrder.Search(searchName, wish.backup(), before, null, ifNone, wish.clusterId(), acceptLoss);
     }
 
     /** No spec lists the Redis buckets of KVUsers, and the KVUsers may be applied only after the restore. */

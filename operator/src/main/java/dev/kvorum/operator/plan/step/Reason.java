@@ -126,6 +126,7 @@ public enum Reason {
     OWN_BACKUPS_ONLY("The prefix holds only backups of this cluster, and earlier ones of its ancestors."),
     BACKUP_LOADED("The cluster was bootstrapped from the backup or the recovery point in the message."),
     RESTORE_SKIPPED("spec.restore has loaded nothing, because the cluster existed or the store had no backup."),
+    RESTORE_BLOCKED("The PVCs hold other data than spec.restore asks for. Clients are served, but Ready is false."),
     SCHEDULE_INVALID("A schedule in spec.backup is invalid, or never fires."),
     KIND_MISSING("The KVBackup CRD is not installed, or the operator may not list and watch it."),
     CLUSTER_MISSING("The KVCluster of a KVBackup or KVRestore does not exist."),
@@ -177,7 +178,7 @@ public enum Reason {
         return switch (this) {
             case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED, BUCKETS_WAIT -> true;
             case VOLUMES_GROWING, VOLUME_CANNOT_GROW -> true;
-            case EXTERNAL_WAITS -> true;
+            case EXTERNAL_WAITS, RESTORE_BLOCKED -> true;
             default -> isOfTheRing();
         };
     }

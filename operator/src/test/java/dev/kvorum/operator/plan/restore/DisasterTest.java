@@ -41,7 +41,7 @@ class DisasterTest {
         ground.runUntilIdle();
 
         assertThat(ground.message(ConditionType.DEGRADED))
-                .contains("delete the KVCluster", "spec.restore.backup: job-1");
+                .contains("delete the KVCluster", "spec.restore.backup: latest", "job-1");
         assertThat(ground.message(ConditionType.PROGRESSING)).doesNotContain("hold data");
 
         ground.nodes.loads.latest = "20270105T080000Z-0001";

@@ -13,6 +13,7 @@ import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.LoadReport;
 import dev.kvorum.operator.plan.spec.UserRedis;
 import dev.kvorum.operator.plan.step.ConditionType;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.utils.Serialization;
 import java.time.Instant;
 import java.util.List;
@@ -109,7 +110,7 @@ class RestoringTest {
         loads.orders.clear();
 
         ground.nodes.empty(ground.claimUid("demo-zone-b-0"));
-        restore(STORE + ", backup: " + NEWER);
+        restore(STORE + ", ifNone: Empty");
         assertFounded(OLDER + " at 1");
         assertThat(loads.orders).isEmpty();
     }
@@ -132,7 +133,7 @@ class RestoringTest {
                         assertThat(document.buckets()).extracting("name").containsExactly("default", USERS_REDIS));
 
         restore(STORE + ", at: 2027-01-05T09:10:00Z");
-        ground.assertCondition(RESTORED, "RestoreSkipped", "existed already");
+        ground.assertCondition(RESTORED, "RestoreBlocked", "delete the KVCluster");
         restore(STORE + ", at: yesterday");
         ground.assertCondition(DEGRADED, "InvalidSpec", "spec.restore.at \"yesterday\" is not a time");
     }
@@ -179,7 +180,14 @@ class RestoringTest {
         restore(STORE + ", before: 2027-01-05 10:30 +01");
         assertThat(Serialization.asJson(loads.orders))
                 .contains("\"before\":\"2027-01-05T09:30:00Z\"", "origin")
-                .doesNotContain("\"at\"", "point");
+                .doesNotContain("\"at\"", "point", "acceptLoss");
+    }
+
+    @Test
+    void theChosenClusterAndAnAcceptedLossReachTheNodes() {
+        restore(STORE + ", clusterId: former, acceptLoss: true");
+
+        assertThat(Serialization.asJson(loads.orders)).contains("\"clusterId\":\"former\",\"acceptLoss\":true");
     }
 
     @Test
@@ -190,6 +198,93 @@ class RestoringTest {
 
         ground.assertCondition(DEGRADED, "RestoreRefused", "spec.restore.at needs nodes of 0.4.0");
         assertThat(ground.nodes.accepted()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            none                     | at: 2027-01-05T09:10:05Z     | False
+            none                     | backup: latest               | False
+            none                     | ifNone: Empty                | True
+            ifNone: Empty            | ifNone: Empty                | True
+            backup: latest           | backup: latest               | True
+            backup: latest           | before: 2027-01-05T09:10:05Z | False
+            backup: latest           | backup: 20270105T080000Z-01  | False
+            at: 2027-01-05T09:10:05Z | at: 2027-01-05T09:10:05Z     | True
+            at: 2027-01-05T09:10:05Z | at: 2027-01-05T09:10:10Z     | False
+            at: 2027-01-05T09:10:05Z | backup: latest               | True
+            """)
+    void retainedVolumesAreReadyOnlyWithTheDataThatTheSpecAsksFor(String former, String asked, String ready) {
+        recordPoints();
+        ground.apply("backup: {" + STORE + "}" + (former.equals("none") ? "" : "\nrestore: {" + former + "}"));
+        if (!former.equals("none")) {
+            loads.finish(1, 1, 1);
+        }
+        assertThat(ground.runUntilIdle().condition(READY).status()).isEqualTo("True");
+
+        ground.change("restore: {" + asked + "}");
+        String spec = Serialization.asJson(ground.cluster().getSpec());
+        ground.deleteCluster();
+        ground.ask("uid-second", spec);
+        assertThat(ground.runUntilIdle().condition(READY).status()).isEqualTo(ready);
+        ground.restartOperator();
+        assertThat(ground.apply("paused: true")
+                        .apply("paused: false")
+                        .condition(READY)
+                        .status())
+                .isEqualTo(ready);
+
+        assertThat(ground.apply("restore: null").condition(READY).status()).isEqualTo("True");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTimeThatIsAskedOfARunningClusterIsNoSuccess(boolean wasRestored) {
+        if (wasRestored) {
+            recordPoints();
+            restore(STORE + ", at: 2027-01-05T09:10:05Z");
+            loads.finish(1, 1, 1);
+        } else {
+            restore(STORE + ", ifNone: Empty");
+        }
+        assertThat(ground.runUntilIdle().condition(READY).status()).isEqualTo("True");
+
+        restore(STORE + ", at: 2027-01-05T09:10:10Z");
+        ground.assertCondition(READY, "SpecWaits", "spec.restore", "delete the KVCluster");
+        assertThat(ground.condition(RESTORED).status()).isEqualTo("False");
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
+    }
+
+    @Test
+    void aClusterThatAnOlderOperatorHasLetSkipItsRestoreStaysReady() {
+        restore(STORE + ", ifNone: Empty");
+        ground.change("restore: {" + STORE + ", at: 2027-01-05T09:10:10Z}");
+        for (String zone : List.of("a", "b", "c")) {
+            ground.editClaim(
+                    "demo-zone-" + zone + "-0",
+                    claim -> claim.getMetadata().getAnnotations().remove("kvorum.dev/restore"));
+        }
+
+        assertThat(ground.runUntilIdle().condition(READY).status()).isEqualTo("True");
+        assertThat(ground.apply("replicas: 3").condition(READY).status()).isEqualTo("True");
+    }
+
+    @Test
+    void aWorkloadIdentityThatIsSwitchedOnRestartsTheNodesOnce() {
+        List<String> before = ground.runUntilIdle().podUids();
+
+        List<String> after = ground.apply("backup: {" + STORE + "}").podUids();
+        assertThat(after).hasSize(3).doesNotContainAnyElementsOf(before);
+        assertThat(ground.apply("backup: {keep: 3d, " + STORE + "}").podUids()).isEqualTo(after);
+    }
+
+    @Test
+    void aWorkloadIdentityThatAnOlderOperatorHasAcceptedRestartsNoNode() {
+        List<String> before = ground.runUntilIdle().podUids();
+        ground.change("backup: {" + STORE + "}");
+        String accepted = Serialization.asJson(ground.cluster().getSpec());
+        ground.api.edit(ConfigMap.class, "demo-config", map -> map.getData().put("accepted.json", accepted));
+
+        assertThat(ground.runUntilIdle().podUids()).isEqualTo(before);
     }
 
     private void recordPoints() {

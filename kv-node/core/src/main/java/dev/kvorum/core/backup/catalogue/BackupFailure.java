@@ -31,7 +31,9 @@ public final class BackupFailure extends RuntimeException {
         NODE_DISK,
         CANCELLED,
         /** No point of the change log is at the time that was asked for. */
-        NO_POINT;
+        NO_POINT,
+        /** A bootstrap would lack writes, and nobody has accepted that. */
+        DATA_LEFT_OUT;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

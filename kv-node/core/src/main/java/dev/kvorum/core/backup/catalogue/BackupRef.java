@@ -40,7 +40,7 @@ public record BackupRef(String clusterId, String id) {
     }
 
     /** A cluster's id may hold slashes and dots, which must not lead out of its directory. */
-    private static String escaped(String name) {
+    public static String escaped(String name) {
         return UNSAFE.matcher(name)
                 .replaceAll(found ->
                         "=" + HexFormat.of().toHexDigits((byte) found.group().charAt(0)));

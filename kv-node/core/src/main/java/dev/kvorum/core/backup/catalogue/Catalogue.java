@@ -86,13 +86,14 @@ public record Catalogue(List<Summary> backups, List<Unreadable> unreadable, List
         return latestFor(clusterName, beforeMs, Collections.emptyMap());
     }
 
-    /**
-     * The same where clusters have change logs.
-     *
-     * @param loggedUntilMs for each cluster whose log holds any change, the time of its last manifest
-     */
-    public Summary latestFor(String clusterName, OptionalLong beforeMs, Map<String, Long> loggedUntilMs) {
-        return new Succession(this, clusterName, loggedUntilMs).latest(beforeMs);
+    /** The same with what else the store shows of each cluster, by its id. */
+    public Summary latestFor(String clusterName, OptionalLong beforeMs, Map<String, Activity> activities) {
+        return new Succession(this, clusterName, activities).latest(beforeMs);
+    }
+
+    /** The cluster that has continued this one, as text that begins with the line that chooses it. */
+    public Optional<String> successorOf(String clusterId, String clusterName, Map<String, Activity> activities) {
+        return new Succession(this, clusterName, activities).successorOf(clusterId);
     }
 
     /** Tells whether the cluster has a backup of some id, with a manifest that can be read. */

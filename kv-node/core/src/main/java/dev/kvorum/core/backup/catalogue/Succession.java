@@ -1,6 +1,8 @@
 package dev.kvorum.core.backup.catalogue;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,11 +15,12 @@ import java.util.stream.Collectors;
  * where they leave a doubt.
  *
  * @param name of the new cluster; may be empty
- * @param loggedUntilMs as for {@link Catalogue#latestFor}. A young cluster may have all its data in its change log
+ * @param activities by the id of their cluster
  */
-record Succession(Catalogue all, String name, Map<String, Long> loggedUntilMs) {
+record Succession(Catalogue all, String name, Map<String, Activity> activities) {
     /** One cluster, with the backup that it offers, and the times of the first and last that the store has of it. */
-    private record Writer(Summary offer, String name, long firstMs, long lastMs, boolean wasAlwaysEmpty) {
+    private record Writer(
+            Summary offer, String name, long firstMs, long lastMs, boolean wasAlwaysEmpty, Activity activity) {
         String id() {
             return offer.ref().clusterId();
         }
@@ -31,7 +34,16 @@ record Succession(Catalogue all, String name, Map<String, Long> loggedUntilMs) {
         }
 
         boolean follows(Writer other) {
-            return !equals(other) && other.lastMs < firstMs;
+            return !equals(other)
+                    && other.lastMs < firstMs
+                    && !other.activity.outlived().contains(id());
+        }
+
+        /** Begins with the line that chooses this cluster. It names no backup, whose id would leave out the log. */
+        String description() {
+            return "clusterId: " + id() + " (" + (name.isEmpty() ? "" : name + ", ") + "from "
+                    + Instant.ofEpochMilli(firstMs) + " to " + Instant.ofEpochMilli(lastMs) + ", "
+                    + offer.contents().keys() + " objects in its last backup)";
         }
     }
 
@@ -52,6 +64,20 @@ record Succession(Catalogue all, String name, Map<String, Long> loggedUntilMs) {
                 .toList();
         return all.only(ref -> !strangers.contains(ref.clusterId()))
                 .requireLatest(Optional.of(chosen.offer), beforeMs, "");
+    }
+
+    /** Describes the newest cluster that was restored from this one and has taken its place. */
+    Optional<String> successorOf(String clusterId) {
+        List<Writer> writers = all.newestOfEach(OptionalLong.empty()).stream()
+                .map(this::writer)
+                .toList();
+        return writers.stream()
+                .filter(former -> former.id().equals(clusterId))
+                .flatMap(former -> writers.stream()
+                        .filter(later ->
+                                later.descendsFrom(former) && later.follows(former) && replaces(later, former)))
+                .max(Comparator.comparingLong(Writer::lastMs))
+                .map(Writer::description);
     }
 
     /** The predecessor offers nothing if its backups are too late, partial or unreadable. No stranger stands in. */
@@ -106,22 +132,25 @@ record Succession(Catalogue all, String name, Map<String, Long> loggedUntilMs) {
     private static BackupFailure doubt(List<Writer> candidates) {
         return new BackupFailure(
                 Code.UNRELATED_CLUSTERS,
-                "several clusters have written to this prefix; name a backup by its id. The latest that fit are "
+                "several clusters have written to this prefix. To restore one with its change log, add its clusterId"
+                        + " to spec.restore. Choose from "
                         + candidates.stream()
-                                .map(each -> each.offer.description())
-                                .collect(Collectors.joining(", ")));
+                                .sorted(Comparator.comparingLong(Writer::lastMs).reversed())
+                                .map(Writer::description)
+                                .collect(Collectors.joining("; ")));
     }
 
     private Writer writer(Summary offer) {
         List<Summary> backups = all.of(offer.ref().clusterId()).backups();
-        Long loggedMs = loggedUntilMs.get(offer.ref().clusterId());
+        Activity activity = activities.getOrDefault(offer.ref().clusterId(), Activity.NONE);
         return new Writer(
                 offer,
                 backups.getLast().clusterName(),
                 backups.getFirst().heading().beganMs(),
-                Math.max(backups.getLast().heading().beganMs(), loggedMs == null ? 0 : loggedMs),
-                loggedMs == null
-                        && backups.stream().allMatch(each -> each.contents().keys() == 0));
+                Math.max(backups.getLast().heading().beganMs(), activity.loggedUntilMs()),
+                !activity.hasChanges()
+                        && backups.stream().allMatch(each -> each.contents().keys() == 0),
+                activity);
     }
 
     private boolean isOwn(Writer writer) {

@@ -147,7 +147,8 @@ class CatalogueTest {
     void aNewClusterNeverTakesACopyForItsPredecessor() {
         add("prod-1", 1, 0);
         add("staging-1", 2, 0, "prod-1");
-        assertThatThrownBy(() -> latestFor("prod")).hasMessageContainingAll("of prod", "of staging");
+        assertThatThrownBy(() -> latestFor("prod"))
+                .hasMessageContainingAll("clusterId: prod-1", "clusterId: staging-1");
 
         Summary production = add("prod-1", 3, 0);
         Summary staging = add("staging-1", 4, 0, "prod-1");
@@ -174,7 +175,7 @@ class CatalogueTest {
 
         add("prod-2", 3, 0);
         assertThatThrownBy(() -> latestFor("prod"))
-                .hasMessageContaining(real.ref().id());
+                .hasMessageContaining("clusterId: " + real.ref().clusterId());
         assertThat(add("prod-3", 4, 0, "prod-1")).isEqualTo(latestFor("prod"));
 
         add("stranger-blank", 5, 0);
@@ -192,7 +193,7 @@ class CatalogueTest {
             Summary other = add(copy, 2, 0, "former-1", "prod-1");
             assertThatThrownBy(() -> catalogue().latestFor("prod", OptionalLong.of(5_000)))
                     .hasMessageContainingAll(
-                            "name a backup by its id", other.ref().id());
+                            "several clusters", "clusterId: " + other.ref().clusterId());
             backups.remove(other);
         }
     }
@@ -202,7 +203,7 @@ class CatalogueTest {
         add(new Heading(ref("prod-1", 1), "", 1, 1_000, null, List.of(), 11, true));
         add("staging-1", 2, 0);
 
-        assertThatThrownBy(() -> latestFor("prod")).hasMessageContaining("name a backup by its id");
+        assertThatThrownBy(() -> latestFor("prod")).hasMessageContaining("add its clusterId");
     }
 
     @Test
@@ -214,7 +215,7 @@ class CatalogueTest {
         add("prod-1", 9, 0);
 
         assertThatThrownBy(() -> catalogue().latestFor("prod", OptionalLong.of(5_000)))
-                .hasMessageContaining("name a backup by its id");
+                .hasMessageContaining("add its clusterId");
     }
 
     @Test
@@ -244,7 +245,8 @@ class CatalogueTest {
         Summary own = add("prod-1", 1, 0);
         var choice = new BackupChoice(own.ref().id(), OptionalLong.empty(), BackupChoice.IfNone.FAIL);
 
-        assertThat(choice.in(catalogue(), "prod")).contains(own.ref());
+        assertThat(choice.in(new BackupChoice.Listing(catalogue()), "prod"))
+                .contains(new RestoreSource(own.ref(), null));
     }
 
     private Summary latestFor(String name) {

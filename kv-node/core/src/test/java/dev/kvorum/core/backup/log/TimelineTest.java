@@ -3,6 +3,7 @@ package dev.kvorum.core.backup.log;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kvorum.core.backup.catalogue.Activity;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.Catalogue;
@@ -160,8 +161,12 @@ class TimelineTest {
     }
 
     private static RestoreSource search(OptionalLong atMs, Logs... logs) {
-        return new BackupChoice(Catalogue.LATEST, OptionalLong.empty(), BackupChoice.IfNone.FAIL, atMs)
-                .withLog(Logs.catalogue(logs), "prod", Logs.listing(logs), _ -> true)
+        Map<String, Activity> activities = new TreeMap<>();
+        Logs.listing(logs)
+                .forEach((cluster, names) ->
+                        activities.put(cluster, new Activity(names.getLast().timeMs(), true, List.of())));
+        return new BackupChoice(Catalogue.LATEST, OptionalLong.empty(), BackupChoice.IfNone.FAIL, atMs, null, true)
+                .in(new BackupChoice.Listing(Logs.catalogue(logs), Logs.listing(logs), activities), "prod")
                 .orElseThrow();
     }
 

@@ -75,13 +75,14 @@ class ShareTest {
 
     @Test
     void aClusterBeginsEmptyOnlyIfTheStoreHasNoBackupAndNoneWasNamed() {
-        var none = new Catalogue(List.of(), List.of(), List.of());
+        var none = new BackupChoice.Listing(new Catalogue(List.of(), List.of(), List.of()));
         var early = new BackupChoice("latest", OptionalLong.of(1), BackupChoice.IfNone.EMPTY);
         var named = new BackupChoice(MANIFEST.heading().ref().id(), OptionalLong.empty(), BackupChoice.IfNone.EMPTY);
 
         assertThat(early.in(none, "")).isEmpty();
         assertThatThrownBy(() -> named.in(none, "")).isInstanceOf(BackupFailure.class);
-        assertThatThrownBy(() -> early.in(new Catalogue(List.of(MANIFEST.summary()), List.of(), List.of()), ""))
+        assertThatThrownBy(() -> early.in(
+                        new BackupChoice.Listing(new Catalogue(List.of(MANIFEST.summary()), List.of(), List.of())), ""))
                 .isInstanceOf(BackupFailure.class);
     }
 
