@@ -78,6 +78,8 @@ final class ConnectionIT {
         assertThat(kube.run("get k -b default").out()).isEqualTo("v\n");
         kube.has("kvusers.forbidden", "");
         assertThat(kube.run("get k").out()).isEqualTo("v\n");
+        kube.has("kvclusters_demo", "{'status':{'conditions':[{'type':'Secure','status':'True'}]}}");
+        assertThat(kube.run("ring").code()).isZero();
     }
 
     @Test

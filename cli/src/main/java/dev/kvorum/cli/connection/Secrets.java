@@ -23,7 +23,7 @@ final class Secrets {
     private final Resources resources;
     private final Given given;
     private final Map<String, Map<String, String>> read = new ConcurrentHashMap<>();
-    private @Nullable JsonNode security;
+    private @Nullable JsonNode cluster;
 
     Secrets(Resources resources, Given given) {
         this.resources = resources;
@@ -48,7 +48,8 @@ final class Secrets {
         return given.login().equals(new Login("", ""))
                 && !given.hasCertificate()
                 && !policy().map(Policy::anonymous)
-                        .orElseGet(() -> security().path("anonymous").asBoolean())
+                        .orElseGet(
+                                () -> cluster().at("/spec/security/anonymous").asBoolean())
                 && !binding("password").isEmpty();
     }
 
@@ -73,21 +74,13 @@ final class Secrets {
         return policy().map(Policy::isClosed).orElseGet(() -> seemsClosed(port));
     }
 
-    /** A spec that says nothing may be that of an open cluster or of a closed one. */
+    /** For a user who may not read the policy. A spec that says nothing can be that of an open or a closed cluster. */
     private boolean seemsClosed(Port port) {
-        return Json.text(security(), "tls").equals("Required")
-                || !security().path("anonymous").asBoolean(true)
-                || (port == Port.ADMIN
-                        ? given.hasAdminCa() || (security().isMissingNode() && hasFirstUser())
-                        : given.hasCa() || binding("ssl").equals("true"));
-    }
-
-    private boolean hasFirstUser() {
-        return !entry(firstUser() + "-kvuser", "password").isEmpty();
-    }
-
-    private String firstUser() {
-        return resources.name() + "-app";
+        JsonNode security = cluster().at("/spec/security");
+        return Json.text(security, "tls").equals("Required")
+                || !security.path("anonymous").asBoolean(true)
+                || Json.text(Resources.condition(cluster(), "Secure"), "status").equals("True")
+                || (port != Port.ADMIN && (given.hasCa() || binding("ssl").equals("true")));
     }
 
     private Optional<Policy> policy() {
@@ -96,11 +89,11 @@ final class Secrets {
                 .map(text -> Policy.parse(text.getBytes(UTF_8)));
     }
 
-    private synchronized JsonNode security() {
-        if (security == null) {
-            security = resources.cluster().at("/spec/security");
+    private synchronized JsonNode cluster() {
+        if (cluster == null) {
+            cluster = resources.cluster();
         }
-        return security;
+        return cluster;
     }
 
     String advice(Port port) {
@@ -123,7 +116,7 @@ final class Secrets {
     }
 
     private String binding(String key) {
-        String secret = Given.or(given.login().user(), firstUser()) + "-kvuser";
+        String secret = Given.or(given.login().user(), resources.name() + "-app") + "-kvuser";
         boolean isOurs = secret.matches("[a-z0-9][-a-z0-9]*")
                 && entry(secret, "host").startsWith(resources.name() + "-kv." + resources.namespace() + ".");
         return isOurs ? entry(secret, key) : "";
