@@ -12,10 +12,12 @@ import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The pops of one key share an id, because an empty one leaves no receipt. A pop whose outcome is unknown is
  * repeated before anything else happens, even beyond the timeout, because only its receipt may hold the element.
+ *
+ * <p>Nil says that the keys were empty. So at the timeout, a key that has failed or has not been seen for long is tried
+ * once more, and the command fails if that does.
  */
 public final class BlockedCommand {
     public static final long NEVER = Long.MAX_VALUE;
@@ -35,6 +40,9 @@ public final class BlockedCommand {
     static final int GIVE_WAY_MS = 5;
     static final int PAUSE_MS = 100;
     static final int MAX_DOUBT_MS = 60_000;
+
+    /** Longer than the time between the probes of a line's first client, which thus needs none at its timeout. */
+    private static final int MAX_UNSEEN_MS = 1_500;
 
     private static final List<ErrorCode> PASSING =
             List.of(ErrorCode.QUORUM_UNAVAILABLE, ErrorCode.TIMEOUT, ErrorCode.OVERLOADED, ErrorCode.STARTING);
@@ -71,10 +79,18 @@ public final class BlockedCommand {
     /** For each key, the number in the id of its pops. */
     private final long[] numbers;
 
+    /** For each key, when a try was last answered. */
+    private final long[] seenMs;
+
+    /** The keys whose last try has failed for a passing reason. */
+    private final BitSet unreached = new BitSet();
+
+    private @Nullable Failed outage;
+    private boolean isOutOfTime;
     private Words words;
     private @Nullable RequestId series;
     private long deadlineMs;
-    private Answer atDeadline = Answer.NIL_ARRAY;
+    private @Nullable Answer stopped;
     private int pinnedKeys;
     private int present;
     private boolean triesAllKeys;
@@ -113,6 +129,7 @@ public final class BlockedCommand {
                 .map(key -> group == null ? key : key.ofGroup(group))
                 .toList();
         this.numbers = LongStream.range(0, topics.size()).toArray();
+        this.seenMs = new long[topics.size()];
         due.set(0, topics.size());
         filled.set(0, topics.size());
         mayProbe = !isOfStreams();
@@ -177,7 +194,7 @@ public final class BlockedCommand {
     /** Ends the wait with this answer, unless a try that is under way finds an element. */
     public void stop(Answer answer) {
         deadlineMs = Long.MIN_VALUE;
-        atDeadline = answer;
+        stopped = answer;
     }
 
     /** The client may be gone, so a pop that has failed is not repeated: it could take a further element. */
@@ -202,6 +219,7 @@ public final class BlockedCommand {
             onFailure(nowMs, failed);
         } else {
             doubt = null;
+            onSeen(nowMs);
             onAnswer(((ClientReply.Answered) reply).answer());
         }
     }
@@ -234,12 +252,44 @@ public final class BlockedCommand {
         if (read != null && Answer.sizeBytes(read) > Bounds.NARROW.changeBytes()) {
             due.clear();
         }
-        int index = due.nextSetBit(read == null ? 0 : present + 1);
-        if (index < 0 || isClientGone || (hasJoined && nowMs >= deadlineMs)) {
+        int index = hasJoined && nowMs >= deadlineMs ? unseenKey() : due.nextSetBit(read == null ? 0 : present + 1);
+        if (index < 0 || isClientGone) {
             return afterTries(nowMs);
         }
         boolean mayHaveElement = triesAllKeys ? !filled.isEmpty() : filled.get(index);
         return mayProbe && !mayHaveElement ? probe(index) : attempt(index);
+    }
+
+    /** The next key to try once more after the timeout, or -1. */
+    private int unseenKey() {
+        if (stopped != null || read != null || isOutOfTime) {
+            return -1;
+        }
+        return IntStream.range(0, topics.size())
+                .filter(key -> unreached.get(key) || seenMs[key] < deadlineMs - MAX_UNSEEN_MS)
+                .findFirst()
+                .orElse(-1);
+    }
+
+    private void onSeen(long nowMs) {
+        Arrays.fill(seenMs, present, endOfTriedKeys(), nowMs);
+        unreached.clear(present, endOfTriedKeys());
+    }
+
+    /** Overload during the last look at a key that was empty says nothing against its shard. */
+    private void onUnreached(long nowMs, Failed failed) {
+        isOutOfTime = hasJoined && nowMs >= deadlineMs;
+        outage = Failed.notApplied(failed.code(), failed.detail());
+        if (!isOutOfTime || failed.code() != ErrorCode.OVERLOADED) {
+            unreached.set(present, endOfTriedKeys());
+        }
+    }
+
+    private Next atDeadline() {
+        if (stopped != null) {
+            return new End(stopped);
+        }
+        return unreached.isEmpty() ? new End(Answer.NIL_ARRAY) : new Fail(Objects.requireNonNull(outage));
     }
 
     /** Entries that one stream has given to a consumer are shown even if another stream fails. */
@@ -253,7 +303,7 @@ public final class BlockedCommand {
 
     private Next afterTries(long nowMs) {
         if (read != null || nowMs >= deadlineMs) {
-            return new End(read != null ? read : atDeadline);
+            return read != null ? new End(read) : atDeadline();
         } else if (hasJoined) {
             return new Rest(deadlineMs);
         }
@@ -286,7 +336,9 @@ public final class BlockedCommand {
         isProbing = false;
         if (reply instanceof Failed failed && PASSING.contains(failed.code())) {
             onFailure(nowMs, Failed.notApplied(failed.code(), failed.detail()));
-        } else if (!(reply instanceof ClientReply.Answered it && it.answer().equals(Answer.integer(0)))) {
+        } else if (reply instanceof ClientReply.Answered it && it.answer().equals(Answer.integer(0))) {
+            onSeen(nowMs);
+        } else {
             due.set(present);
             filled.set(present);
         }
@@ -346,9 +398,11 @@ public final class BlockedCommand {
         } else if (isUnknown || hasClientLeft || !PASSING.contains(failed.code())) {
             end = new Fail(failed);
         } else if (pinnedKeys < topics.size()) {
+            onUnreached(nowMs, failed);
             pausedUntilMs = nowMs + PAUSE_MS;
-            end = nowMs < deadlineMs ? null : new End(atDeadline);
+            end = nowMs < deadlineMs ? null : atDeadline();
         } else {
+            onUnreached(nowMs, failed);
             // Only the first of a line is woken, and the clients behind it may not need the shard that has failed.
             mustStepBack = hasJoined && spansSlots;
         }

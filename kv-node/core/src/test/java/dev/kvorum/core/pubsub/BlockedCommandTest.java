@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BlockedCommandTest {
     private static final RequestId SERIES = new RequestId(1, 2, 0, 0);
@@ -200,13 +201,56 @@ class BlockedCommandTest {
         assertThat(with.next(BlockedCommand.MAX_DOUBT_MS)).isEqualTo(new Fail(UNKNOWN));
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "BLPOP b 1",
+                "BZPOPMIN a b 1",
+                "BLMOVE a b LEFT LEFT 1",
+                "BLMPOP 1 1 b LEFT",
+                "XREAD BLOCK 1000 STREAMS a 0",
+                "XREAD BLOCK 1000 STREAMS a $",
+                "XREADGROUP GROUP g c BLOCK 1000 STREAMS a >"
+            })
+    void shardWithoutAHomeIsWaitedForUntilTheTimeoutAndThenFailsTheCommand(String line) {
+        BlockedCommand command = blocked(SERIES, line);
+
+        assertThat(refuseTries(command, 0, NO_HOME)).isInstanceOf(Rest.class);
+        assertThat(refuseTries(command, 1_000, NO_HOME)).isEqualTo(new Fail(NO_HOME));
+    }
+
     @Test
-    void shardWithoutAHomeIsWaitedForUntilTheTimeout() {
-        BlockedCommand command = blocked(SERIES, "BZPOPMIN b 1");
-        assertThat(command.next(0)).isInstanceOf(Try.class);
-        command.onReply(0, NO_HOME);
-        assertThat(List.of(command.next(0), command.next(0), command.next(1_000)))
-                .containsExactly(new Join(), new Rest(1_000), new End(Answer.NIL_ARRAY));
+    void shardThatIsBackAtTheTimeoutGivesItsAnswer() {
+        BlockedCommand empty = blocked(SERIES, "BLPOP a 1");
+        BlockedCommand filled = blocked(SERIES, "BLPOP b 1");
+        List.of(empty, filled).forEach(command -> refuseTries(command, 0, NO_HOME));
+        redis.call("RPUSH", "b", "job");
+
+        assertThat(run(empty, 1_000)).isEqualTo(new End(Answer.NIL_ARRAY));
+        assertThat(run(filled, 1_000)).isEqualTo(SERVED);
+    }
+
+    @Test
+    void onlyAClientThatHasNotSeenItsKeyForLongLooksAgainAtTheTimeout() {
+        BlockedCommand brief = blocked(SERIES, "BLPOP b 1");
+        BlockedCommand patient = blocked(SERIES, "BLPOP b 5");
+        BlockedCommand crowded = blocked(SERIES, "BLPOP b 5");
+        List.of(brief, patient, crowded).forEach(this::run);
+
+        assertThat(brief.next(1_000)).isEqualTo(new End(Answer.NIL_ARRAY));
+        assertThat(refuseTries(patient, 5_000, NO_HOME)).isEqualTo(new Fail(NO_HOME));
+        assertThat(refuseTries(crowded, 5_000, Failed.notApplied(ErrorCode.OVERLOADED, "busy")))
+                .isEqualTo(new End(Answer.NIL_ARRAY));
+    }
+
+    @Test
+    void stoppedCommandGetsItsAnswerEvenWithoutItsShard() {
+        BlockedCommand command = blocked(SERIES, "BLPOP b 1");
+        refuseTries(command, 0, NO_HOME);
+
+        command.stop(Answer.NIL_ARRAY);
+
+        assertThat(command.next(1)).isEqualTo(new End(Answer.NIL_ARRAY));
     }
 
     @Test
@@ -262,11 +306,25 @@ class BlockedCommandTest {
     }
 
     private Next run(BlockedCommand command) {
-        Next next = command.next(0);
+        return run(command, 0);
+    }
+
+    private Next run(BlockedCommand command, long nowMs) {
+        Next next = command.next(nowMs);
         while (next instanceof Try attempt) {
             tried.add(attempt.words().name());
-            command.onReply(0, answered(redis.call(attempt.words())));
-            next = command.next(0);
+            command.onReply(nowMs, answered(redis.call(attempt.words())));
+            next = command.next(nowMs);
+        }
+        return next;
+    }
+
+    private static Next refuseTries(BlockedCommand command, long nowMs, Failed failure) {
+        Next next = command.next(nowMs);
+        for (; next instanceof Try || next instanceof Join; next = command.next(nowMs)) {
+            if (next instanceof Try) {
+                command.onReply(nowMs, failure);
+            }
         }
         return next;
     }
