@@ -44,10 +44,10 @@ public record BucketTraits(
     public static final BucketTraits SHARDED_REDIS =
             new BucketTraits(false, false, MAX_LEADER_PAIR_BYTES, true, true, null, CrossSlot.ORDER_BY_CONNECTION);
 
-    /** Ends an error that a Redis bucket would not have given. The node that words it may not know the user. */
+    /** Ends an error that a Redis bucket would not have given. Only switching to one would hide the present keys. */
     public static final String REDIS_REMEDY =
-            "; for Redis applications, set shardedRedis: true in the KVCluster's spec or, if you authenticate,"
-                    + " in place of defaultBucket in the KVUser's (docs/redis.md)";
+            "; for Redis applications, add a sharded Redis as a new bucket, and copy the keys into it before you switch"
+                    + " (docs/sharding.md)";
 
     /** Flags in the binary form. With the second, the cache limit follows. */
     private static final int SCRIPTS = 1;

@@ -2,6 +2,7 @@ package dev.kvorum.server.config;
 
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.BucketTraits;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -35,11 +36,11 @@ public record StandaloneConfig(
         }
         if (singleServer && !standalone) {
             throw new InvalidConfiguration("singleServer (KVORUM_SINGLE_SERVER) needs KVORUM_STANDALONE=true; in a"
-                    + " larger cluster, set redis: true in the KVCluster's spec");
+                    + " larger cluster, every Redis bucket shows a single server, so remove the setting");
         }
         if (shardedRedis && !standalone) {
             throw new InvalidConfiguration("shardedRedis (KVORUM_SHARDED_REDIS) needs KVORUM_STANDALONE=true; in a"
-                    + " larger cluster, set shardedRedis: true in the KVCluster's spec");
+                    + " larger cluster, remove the setting" + BucketTraits.REDIS_REMEDY);
         }
         var _ = parse(buckets);
     }

@@ -31,6 +31,8 @@ record StandaloneStart(Vertx vertx, ServerConfig config, NodeProcess process) {
 
     private static final int LOOK_MS = 20;
     private static final int READ_MS = 1_000;
+    private static final String OTHER_KIND = "; start without the setting. To change the kind, run kvorum export, and"
+            + " import the keys into a node with the setting and an empty volume";
 
     /** Completes when all buckets exist and a read has succeeded. */
     Future<Void> open() {
@@ -93,13 +95,12 @@ record StandaloneStart(Vertx vertx, ServerConfig config, NodeProcess process) {
             return Future.failedFuture(
                     new SetUpException("singleServer (KVORUM_SINGLE_SERVER) needs a Redis bucket, which the volume in "
                             + config.node().dataDir()
-                            + " is too old to have; start with an empty volume, or without the setting"));
+                            + " is too old to have" + OTHER_KIND));
         }
         if (config.alone().shardedRedis() && !ring.defaultBucket().settings().isShardedRedis()) {
             return Future.failedFuture(
                     new SetUpException("the volume in " + config.node().dataDir() + " was created without shardedRedis"
-                            + " (KVORUM_SHARDED_REDIS), and a bucket cannot change its kind;"
-                            + " start with an empty volume, or without the setting"));
+                            + " (KVORUM_SHARDED_REDIS), and a bucket cannot change its kind" + OTHER_KIND));
         }
         return config.alone().allBuckets().stream()
                 .filter(bucket -> ring.bucket(bucket.name()) == null)
