@@ -51,7 +51,7 @@ class RestrictedPodE2E {
 
     @Test
     void theNodeStartsFastAndTakesItsWholeClassArchive() {
-        assertThat(ask("/admin/v1/node")).contains("\"state\":\"empty\"");
+        assertThat(ask("/health/started")).contains("\"status\":\"ok\"");
 
         String log = ground.run("-n", NAMESPACE, "logs", "alone");
         assertThat(log).doesNotContain("[cds").doesNotContain("ERROR");

@@ -8,6 +8,7 @@ import dev.kvorum.client.Value;
 import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Needs;
 import dev.kvorum.e2e.ground.Release;
+import dev.kvorum.testkit.Http;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,10 @@ class StandaloneE2E {
                 assertThat(redis.lpop("jobs")).isEqualTo("a");
             }
             useTheJavaClient(kvorum);
+            String admin = "http://" + kvorum.getHost() + ":" + kvorum.getMappedPort(9600) + "/admin/v1/node";
+            assertThat(Http.once("GET", admin, "").body())
+                    .as("a published port is not the container's loopback")
+                    .contains("forbidden", "KVORUM_ADMIN_TOKEN_FILE");
             assertThat(kvorum.getLogs())
                     .as("G1, too, can read the class archive")
                     .doesNotContain("[cds");

@@ -5,6 +5,7 @@ import dev.kvorum.core.access.User;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Verdict;
 import dev.kvorum.server.config.DoorSettings;
+import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.web.HttpAuth;
 import dev.kvorum.server.web.Principal;
 import dev.kvorum.server.web.Refused;
@@ -12,13 +13,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.HostAndPort;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets the holder of the token, and users with a role, use the admin API. A node without a token lets in everybody
- * else too, but only as long as its policy allows anonymous clients.
+ * Lets the holder of the token, and users with a role, use the admin API. A node without a token also obeys a
+ * {@link LocalCaller}, but only as long as its policy allows anonymous clients.
  */
-record AdminAccess(AdminToken token, DoorSettings config) {
+record AdminAccess(AdminToken token, LocalCaller local, DoorSettings config) {
 
     private static final String CHALLENGE = "Bearer realm=\"kvorum-admin\"";
 
@@ -82,7 +84,7 @@ record AdminAccess(AdminToken token, DoorSettings config) {
         return entrance.admit(verdict);
     }
 
-    private static Principal withoutToken(HttpAuth entrance) {
+    private Principal withoutToken(HttpAuth entrance) {
         Verdict verdict = entrance.logIn();
 
         if (verdict == Verdict.LOGIN_NEEDED) {
@@ -90,7 +92,20 @@ record AdminAccess(AdminToken token, DoorSettings config) {
                     "authenticate as a user with an admin role, or start this node with adminTokenFile");
         }
         // A node knows no users before it is founded, and a script that founds it may send a token anyway.
-        return entrance.admitOrPresume(verdict);
+        Principal principal = entrance.admitOrPresume(verdict);
+        HttpServerRequest request = entrance.request();
+        HostAndPort host = request.authority();
+        String objection = principal.user() != null
+                ? null
+                : local.objection(
+                        request.connection().remoteAddress().hostAddress(),
+                        host == null ? "" : host.host(),
+                        request.headers());
+        if (objection != null) {
+            principal.audit("forbidden");
+            throw new Refused(Problem.of(403, "forbidden", objection));
+        }
+        return principal;
     }
 
     /** A change goes on when its client disconnects, so that is logged too. */

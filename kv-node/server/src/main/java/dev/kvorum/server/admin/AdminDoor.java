@@ -81,8 +81,9 @@ public final class AdminDoor {
                 new UserRequests(vertx, view, node.authority()),
                 new BackupRequests(vertx, view, node.authority(), config.doors().keyring(), node.backups()),
                 null);
-        Router router = new Router(
-                handlers, new AdminAccess(new AdminToken(config.admin().adminTokenFile()), config.doors()));
+        var token = new AdminToken(config.admin().adminTokenFile());
+        var local = new LocalCaller(config.node().advertiseHost());
+        Router router = new Router(handlers, new AdminAccess(token, local, config.doors()));
         var door = new WebServer.Door(view.access().adminVisitors(), router::handle);
         this.server =
                 new WebServer(vertx, config.doors(), Budget.of(OWN_BYTES, OWN_BYTES), RequestMeter.unseen(), door);

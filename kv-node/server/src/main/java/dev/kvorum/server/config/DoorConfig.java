@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * image is a quarter of the memory limit.
  *
  * @param requestTimeoutMs how long a request may take unless it sets its own timeout. A shorter time frees memory
- *     sooner when replicas do not answer, but failovers take 500 ms and then cause errors.
+ *     sooner when replicas do not answer, but causes errors in a failover, which takes 0.8 to 1.8 s.
  * @param idleTimeoutMs how long a connection may be idle before it is closed. 0 means 10 minutes for HTTP, and no limit
  *     for RESP, where TCP keep-alive detects dead clients.
  * @param tcpKeepAliveSeconds how long a client's connection may be silent before the node sends TCP keep-alive probes.

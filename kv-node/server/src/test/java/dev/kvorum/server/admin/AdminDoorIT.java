@@ -49,7 +49,7 @@ class AdminDoorIT extends AdminTalk {
         try (RawSocket broken = new RawSocket(port);
                 RawSocket other = new RawSocket(port)) {
             // The fake node throws when it is asked about repair.
-            broken.send("GET /admin/v1/repair HTTP/1.1\r\nHost: x\r\n\r\n");
+            broken.send("GET /admin/v1/repair HTTP/1.1\r\nHost: localhost\r\n\r\n");
             assertThat(broken.readUntilGone()).isTrue();
             other.send("GET /health/live HTTP/1.1\r\nHost: x\r\n\r\n");
             assertThat(other.readThrough("\r\n")).startsWith("HTTP/1.1 200 ");
