@@ -509,6 +509,7 @@ components:
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
         redis: {type: boolean}
+        private: {type: boolean, description: Keeps anonymous clients out. It cannot be removed.}
         maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 67117056}
         maxBytes: {type: integer, format: int64, minimum: 1048576, maximum: 281474976710656}
         evictionPolicy: {type: string, enum: [allkeys-lru, volatile-lru]}
@@ -520,6 +521,7 @@ components:
           properties:
             name: {type: string, pattern: '^[a-z0-9-]{1,63}$'}
             redis: {type: boolean, enum: [true]}
+            private: {type: boolean}
             crossSlot: {type: boolean}
             pipelineOrder: {type: string, enum: [connection, key]}
             database: {type: integer, format: int64, minimum: 0, maximum: 0}
@@ -740,6 +742,7 @@ components:
       properties:
         lineage: {type: array, items: {type: string}}
         buckets: {type: array, items: {type: string}}
+        privateBuckets: {type: array, items: {type: string}, description: The buckets that stay private.}
         backup: {type: string, description: 'The id of the backup, followed by the numbers of the point if there is one.'}
         restoredAtMs: {type: integer, format: int64}
         point: {type: string, format: date-time, description: The recovery point up to which the log is replayed.}

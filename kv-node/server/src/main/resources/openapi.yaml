@@ -317,6 +317,7 @@ components:
         splitTransactions: {type: boolean}
         scripts: {type: boolean}
         redis: {type: boolean}
+        private: {type: boolean}
         maxPairBytes: {type: integer, format: int64, minimum: 10240, maximum: 67117056}
         maxBytes: {type: integer, format: int64, minimum: 1048576, maximum: 281474976710656}
         evictionPolicy: {type: string, enum: [allkeys-lru, volatile-lru]}

@@ -89,7 +89,15 @@ public final class UserCommand extends Subcommand {
         if (fields.hasShardedRedis) {
             bucket.put("crossSlot", true);
         }
-        Answer answer = connection().send(Request.admin("POST", "buckets").body(bucket));
+        Answer answer = connection()
+                .send(Request.admin("POST", "buckets").body(bucket.deepCopy().put("private", true)));
+        // Once the nodes are updated, they know the bucket by its user's name.
+        boolean isTooOld =
+                answer.code().equals("nodes_too_old") || answer.detail().startsWith("private is not a known");
+        if (isTooOld) {
+            terminal().note("Until all nodes run release 0.5.0, anonymous clients can use this user's bucket.");
+            answer = connection().send(Request.admin("POST", "buckets").body(bucket));
+        }
         // Release 0.3.0 knows both fields, but takes them together for a mistake.
         if (answer.status() == 400 && answer.detail().contains("leave out oneSlot, redis and")) {
             throw new FailedException("a sharded Redis needs nodes of release 0.4.0 or later; update them");

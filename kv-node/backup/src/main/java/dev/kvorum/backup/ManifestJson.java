@@ -33,7 +33,7 @@ final class ManifestJson {
     static byte[] write(Manifest manifest) {
         return SealedJson.write(out -> {
             writeHeading(manifest.heading(), out);
-            writeList("buckets", manifest.buckets(), ManifestJson::writeBucket, out);
+            writeBuckets(manifest.buckets(), manifest.heading().featureLevel(), out);
             writeList("ranges", manifest.ranges(), ManifestJson::writeRange, out);
             out.writeStringField("clusterName", manifest.clusterName());
         });
@@ -77,7 +77,11 @@ final class ManifestJson {
                 in.at("partial").getBooleanValue());
     }
 
-    static void writeBucket(BucketSettings bucket, JsonGenerator out) throws IOException {
+    static void writeBuckets(List<BucketSettings> buckets, int featureLevel, JsonGenerator out) throws IOException {
+        writeList("buckets", buckets, (bucket, to) -> writeBucket(bucket, featureLevel, to), out);
+    }
+
+    private static void writeBucket(BucketSettings bucket, int featureLevel, JsonGenerator out) throws IOException {
         out.writeStringField("name", bucket.name());
         out.writeStringField("mode", bucket.mode().toString());
         out.writeStringField("conflict", bucket.conflict().toString());
@@ -95,6 +99,9 @@ final class ManifestJson {
             boolean isByKey = bucket.traits().crossSlot() == CrossSlot.ORDER_BY_KEY;
             out.writeStringField("pipelineOrder", isByKey ? "key" : "connection");
         }
+        if (featureLevel >= Feature.PRIVATE_BUCKETS.level()) {
+            out.writeBooleanField("private", bucket.markedPrivate());
+        }
         CacheLimit limit = bucket.cacheLimit();
         if (limit != null) {
             out.writeStringField("evictionPolicy", limit.policy().toString());
@@ -103,7 +110,7 @@ final class ManifestJson {
     }
 
     static BucketSettings readBucket(SealedJson in, int featureLevel) throws IOException {
-        return new BucketSettings(
+        var bucket = new BucketSettings(
                 in.text("name"),
                 BucketSettings.Mode.parse(in.text("mode")),
                 BucketSettings.Conflict.parse(in.text("conflict")),
@@ -112,6 +119,12 @@ final class ManifestJson {
                 in.at("sloppy").getBooleanValue(),
                 in.at("database").getIntValue(),
                 readTraits(in, featureLevel));
+        boolean isMarked = featureLevel >= Feature.PRIVATE_BUCKETS.level()
+                && in.at("private").getBooleanValue();
+        CacheLimit limit = readCacheLimit(in);
+        BucketSettings limited =
+                limit == null ? bucket : bucket.with(bucket.traits().limitedTo(limit));
+        return isMarked ? limited.asPrivate() : limited;
     }
 
     private static BucketTraits readTraits(SealedJson in, int featureLevel) throws IOException {
@@ -125,7 +138,7 @@ final class ManifestJson {
                 featureLevel >= Feature.CROSS_SLOT.level() && in.at("crossSlot").getBooleanValue()
                         ? CrossSlot.ofOrder(in.text("pipelineOrder"))
                         : CrossSlot.OFF;
-        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, redis, readCacheLimit(in), order);
+        return new BucketTraits(oneSlot, splitTransactions, maxPairBytes, scripts, redis, null, order);
     }
 
     private static @Nullable CacheLimit readCacheLimit(SealedJson in) throws IOException {

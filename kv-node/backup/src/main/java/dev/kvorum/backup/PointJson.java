@@ -21,7 +21,7 @@ final class PointJson {
             out.writeStringField("name", point.name().toString());
             ManifestJson.writeList("files", point.files(), PointJson::writeFile, out);
             ManifestJson.writeList("deletions", point.deletions(), PointJson::writeDeletions, out);
-            ManifestJson.writeList("buckets", point.buckets(), ManifestJson::writeBucket, out);
+            ManifestJson.writeBuckets(point.buckets(), point.featureLevel(), out);
         });
     }
 

@@ -93,6 +93,7 @@ public record BootstrapDocument(
      *
      * @param backup its id; with a point, an underscore and the nodes' name for that point follow
      * @param buckets those that exist at the recovery point, if there is one
+     * @param privateBuckets those that the nodes mark as private again; null if there is none
      * @param point the time of the recovery point up to which the change log is replayed; null for the backup alone
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
@@ -101,6 +102,7 @@ public record BootstrapDocument(
             List<String> lineage,
             String backup,
             List<String> buckets,
+            @Nullable List<String> privateBuckets,
             long restoredAtMs,
             @Nullable String point) {
 
@@ -113,7 +115,7 @@ public record BootstrapDocument(
         }
 
         public Origin at(long wallMs) {
-            return new Origin(lineage, backup, buckets, wallMs, point);
+            return new Origin(lineage, backup, buckets, privateBuckets, wallMs, point);
         }
     }
 

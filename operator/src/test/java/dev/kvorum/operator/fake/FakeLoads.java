@@ -62,7 +62,7 @@ public final class FakeLoads {
         }
         String id = "latest".equals(search.backup()) ? latest : search.backup();
         if (id != null) {
-            var origin = new Origin(List.of("former"), id, buckets, 0, null);
+            var origin = new Origin(List.of("former"), id, buckets, null, 0, null);
             return new LoadReport(search.name(), "found", origin, 0, 0, null);
         }
         return search.ifNone().equals("empty")
@@ -77,7 +77,7 @@ public final class FakeLoads {
             return new LoadReport(name, "searching", null, 0, 0, cause);
         }
         String backup = latest + "_7_" + point.getKey().toEpochMilli();
-        var origin = new Origin(List.of("former"), backup, point.getValue(), 0, Times.format(point.getKey()));
+        var origin = new Origin(List.of("former"), backup, point.getValue(), null, 0, Times.format(point.getKey()));
         return new LoadReport(name, "found", origin, 0, 0, null);
     }
 

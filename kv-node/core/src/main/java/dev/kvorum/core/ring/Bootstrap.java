@@ -44,6 +44,7 @@ public record Bootstrap(
     static final int MAX_REPLICAS = 9;
     private static final int FORM = 1;
     private static final int FORM_WITH_ORIGIN = 2;
+    private static final int FORM_WITH_PRIVATE_BUCKETS = 3;
     static final int LEAST_NODE_BYTES = NodeId.BYTES + 17;
 
     /**
@@ -52,9 +53,11 @@ public record Bootstrap(
      * @param lineage the ids of the backup's ancestors, and last that of its own cluster
      * @param backup its id, and with a recovery point also that, as {@code RestoreSource} writes them
      * @param buckets the names of the backup's buckets, by number
+     * @param privateBuckets those with the mark, which they keep whatever else the document says of them
      * @param restoredAtMs the time of the restore, which is the least horizon of each shard; 0 while the nodes load
      */
-    public record Origin(List<String> lineage, String backup, List<String> buckets, long restoredAtMs) {
+    public record Origin(
+            List<String> lineage, String backup, List<String> buckets, List<String> privateBuckets, long restoredAtMs) {
 
         /** In the year 4199, which leaves room in a timestamp. */
         private static final long LAST_MS = 1L << 46;
@@ -62,6 +65,7 @@ public record Bootstrap(
         public Origin {
             lineage = List.copyOf(lineage);
             buckets = List.copyOf(buckets);
+            privateBuckets = List.copyOf(privateBuckets);
             Checks.require(!lineage.isEmpty(), "lineage", lineage, "name the cluster of the backup");
             lineage.forEach(id -> Checks.requireLabel("lineage", id));
             Checks.require(backup.matches("[\\w-]{1,63}"), "backup", backup, "use the id of a backup");
@@ -69,17 +73,32 @@ public record Bootstrap(
         }
 
         public Origin at(long wallMs) {
-            return new Origin(lineage, backup, buckets, wallMs);
+            return new Origin(lineage, backup, buckets, privateBuckets, wallMs);
         }
 
-        private static Origin read(WireReader in) {
+        private static Origin read(WireReader in, int form) {
             return new Origin(
-                    in.getList(1, WireReader::getText), in.getText(), in.getList(1, WireReader::getText), in.getVar());
+                    in.getList(1, WireReader::getText),
+                    in.getText(),
+                    in.getList(1, WireReader::getText),
+                    form == FORM_WITH_PRIVATE_BUCKETS ? in.getList(1, WireReader::getText) : List.of(),
+                    in.getVar());
+        }
+
+        private int form() {
+            return privateBuckets.isEmpty() ? FORM_WITH_ORIGIN : FORM_WITH_PRIVATE_BUCKETS;
+        }
+
+        private Feature neededFeature() {
+            return privateBuckets.isEmpty() ? Feature.BACKUPS : Feature.PRIVATE_BUCKETS;
         }
 
         private void write(WireWriter out) {
             out.putList(lineage, out::putText);
             out.putText(backup).putList(buckets, out::putText);
+            if (!privateBuckets.isEmpty()) {
+                out.putList(privateBuckets, out::putText);
+            }
             out.putVar(restoredAtMs);
         }
     }
@@ -87,7 +106,9 @@ public record Bootstrap(
     public Bootstrap {
         nodes = nodes.stream().sorted(RingNode.ORDER).toList();
         voters = voters.stream().sorted().toList();
+        List<String> marked = origin == null ? List.of() : origin.privateBuckets;
         buckets = buckets.stream()
+                .map(bucket -> marked.contains(bucket.name()) ? bucket.asPrivate() : bucket)
                 .sorted(byNumber(origin == null ? List.of() : origin.buckets))
                 .toList();
         Checks.requireLabel("clusterId", clusterId);
@@ -138,7 +159,7 @@ public record Bootstrap(
      */
     public static Bootstrap read(WireReader in) {
         int form = in.getByte();
-        if (form != FORM && form != FORM_WITH_ORIGIN) {
+        if (form < FORM || form > FORM_WITH_PRIVATE_BUCKETS) {
             throw new MalformedException("bootstrap document of form " + form + ", expected " + FORM);
         }
         try {
@@ -153,7 +174,7 @@ public record Bootstrap(
                     in.getList(LEAST_NODE_BYTES, RingNode::read),
                     in.getList(NodeId.BYTES, NodeId::read),
                     in.getList(5, BucketSettings::read),
-                    form == FORM ? null : Origin.read(in));
+                    form == FORM ? null : Origin.read(in, form));
         } catch (IllegalArgumentException invalid) {
             throw new MalformedException("bootstrap document: " + invalid.getMessage());
         }
@@ -161,7 +182,7 @@ public record Bootstrap(
 
     /** Appends the binary form of the document: equal documents have equal bytes. */
     public void write(WireWriter out) {
-        out.putByte(origin == null ? FORM : FORM_WITH_ORIGIN);
+        out.putByte(origin == null ? FORM : origin.form());
         out.putText(clusterId).putVar(generation).putVar(shards).putVar(factor);
         out.putText(read.toString()).putText(write.toString()).putText(durability.toString());
         out.putList(nodes, node -> node.write(out));
@@ -177,7 +198,7 @@ public record Bootstrap(
         return buckets.stream()
                 .map(BucketSettings::neededFeature)
                 .mapToInt(needed -> needed == null ? 0 : needed.level())
-                .reduce(origin == null ? 0 : Feature.BACKUPS.level(), Math::max);
+                .reduce(origin == null ? 0 : origin.neededFeature().level(), Math::max);
     }
 
     /** The first 64 bits of SHA-256 over the binary form: equal for equal documents, in every process. */

@@ -4,6 +4,7 @@ import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sloppy whether a hint that a fallback stores for an unreachable replica counts as one of the required
  *     acknowledgements
  * @param database the number by which {@code SELECT} chooses the bucket, or {@link #NO_DATABASE}
+ * @param markedPrivate whether it is {@linkplain #isPrivate private} whatever its name. A mark is never removed
  */
 public record BucketSettings(
         String name,
@@ -24,7 +26,8 @@ public record BucketSettings(
         Level write,
         boolean sloppy,
         int database,
-        BucketTraits traits) {
+        BucketTraits traits,
+        boolean markedPrivate) {
 
     public static final int NO_DATABASE = -1;
 
@@ -41,6 +44,12 @@ public record BucketSettings(
 
     /** Ends the mode field, after {@link #WITH_DATABASE}, if traits end the binary form. */
     private static final String WITH_TRAITS = " with traits";
+
+    /** Begins the mode field of a bucket that is marked as private. */
+    private static final String PRIVATE = "private ";
+
+    /** The names that the operator gives to the Redis buckets of KVUsers, in every release. */
+    private static final Pattern OF_KVUSER = Pattern.compile("(user|sharded)-[a-z0-9-]+-[0-9a-f]{16}");
     /**
      * Written into the mode field of the binary form to mark a bucket that uses sloppy quorums. A separate field for
      * this flag would make all buckets unreadable for older builds.
@@ -136,6 +145,19 @@ public record BucketSettings(
         }
     }
 
+    /** A bucket without the mark. */
+    public BucketSettings(
+            String name,
+            Mode mode,
+            Conflict conflict,
+            Level read,
+            Level write,
+            boolean sloppy,
+            int database,
+            BucketTraits traits) {
+        this(name, mode, conflict, read, write, sloppy, database, traits, false);
+    }
+
     /** A bucket without a database number, and with the standard traits. */
     public BucketSettings(String name, Mode mode, Conflict conflict, Level read, Level write, boolean sloppy) {
         this(name, mode, conflict, read, write, sloppy, NO_DATABASE, BucketTraits.STANDARD);
@@ -164,24 +186,37 @@ public record BucketSettings(
 
     public BucketSettings withDatabase(int number) {
         Checks.requireRange("database of bucket " + name, number, 0, DATABASES - 1);
-        return new BucketSettings(name, mode, conflict, read, write, sloppy, number, traits);
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, number, traits, markedPrivate);
     }
 
     public BucketSettings with(BucketTraits others) {
-        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, others);
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, others, markedPrivate);
+    }
+
+    public BucketSettings asPrivate() {
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, traits, true);
+    }
+
+    /**
+     * Whether the bucket was created for a user, so that anonymous clients may not use it. The Redis of a KVUser needs
+     * no mark, and so is private at every feature level and in every backup.
+     */
+    public boolean isPrivate() {
+        return markedPrivate || (isLed() && OF_KVUSER.matcher(declaredName()).matches());
     }
 
     /** These settings for another bucket. It gets no database number, because no two buckets share one. */
     public BucketSettings copyNamed(String other) {
-        return new BucketSettings(other, mode, conflict, read, write, sloppy, NO_DATABASE, traits);
+        return new BucketSettings(other, mode, conflict, read, write, sloppy, NO_DATABASE, traits, markedPrivate);
     }
 
     /**
      * What keeps this bucket's number occupied after its deletion. The mode stays, because only leaders can empty the
-     * journals, and the levels stay for the requests in flight.
+     * journals, the levels stay for the requests in flight, and the mark for restores from older backups.
      */
     public BucketSettings deleted() {
-        return new BucketSettings(DELETED + name, mode, conflict, read, write, false);
+        return new BucketSettings(
+                DELETED + name, mode, conflict, read, write, false, NO_DATABASE, BucketTraits.STANDARD, markedPrivate);
     }
 
     public boolean isDeleted() {
@@ -262,6 +297,9 @@ public record BucketSettings(
 
     /** The feature that a build must know to read the binary form; null if every build can. */
     public @Nullable Feature neededFeature() {
+        if (markedPrivate) {
+            return Feature.PRIVATE_BUCKETS;
+        }
         if (isShardedRedis()) {
             return Feature.SHARDED_DATABASES;
         }
@@ -296,7 +334,9 @@ public record BucketSettings(
 
     public static BucketSettings read(WireReader in) {
         String name = in.getText();
-        String marked = in.getText();
+        String whole = in.getText();
+        boolean isPrivate = whole.startsWith(PRIVATE);
+        String marked = isPrivate ? whole.substring(PRIVATE.length()) : whole;
         boolean hasTraits = marked.endsWith(WITH_TRAITS);
         String field = hasTraits ? marked.substring(0, marked.length() - WITH_TRAITS.length()) : marked;
         boolean hasDatabase = field.endsWith(WITH_DATABASE);
@@ -310,11 +350,14 @@ public record BucketSettings(
                 Level.parse(in.getText()),
                 sloppy);
         BucketSettings numbered = hasDatabase ? settings.withDatabase(in.getByte()) : settings;
-        return hasTraits ? numbered.with(BucketTraits.read(in)) : numbered;
+        BucketSettings open = hasTraits ? numbered.with(BucketTraits.read(in)) : numbered;
+        return isPrivate ? open.asPrivate() : open;
     }
 
     public void write(WireWriter out) {
-        String field = (sloppy ? SLOPPY_QUORUM : mode.toString()) + (hasDatabase() ? WITH_DATABASE : "");
+        String field = (markedPrivate ? PRIVATE : "")
+                + (sloppy ? SLOPPY_QUORUM : mode.toString())
+                + (hasDatabase() ? WITH_DATABASE : "");
         out.putText(name).putText(hasTraits() ? field + WITH_TRAITS : field).putText(conflict.toString());
         out.putText(read.toString()).putText(write.toString());
         if (hasDatabase()) {

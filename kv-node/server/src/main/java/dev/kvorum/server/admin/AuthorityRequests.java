@@ -2,6 +2,7 @@ package dev.kvorum.server.admin;
 
 import dev.kvorum.core.authority.command.Cause;
 import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
@@ -66,7 +67,7 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
         long session = session(request);
         NodeRequests.readJson(request, MAX_BODY_BYTES, body -> {
             Command command = reader.apply(body);
-            Feature needed = command.neededFeature();
+            Feature needed = mayInherit(command) ? Feature.SKIPPED_NUMBERS : command.neededFeature();
             if (needed != null) {
                 RingRequests.answer(request, atLevelOf(needed, new Decisions(vertx, authority, session), command));
                 return;
@@ -76,6 +77,14 @@ record AuthorityRequests(Vertx vertx, AuthorityControl authority) {
                     .onSuccess(new Guard(request).handler(decision -> AuthorityAnswers.send(request, decision)))
                     .onFailure(failure -> AuthorityAnswers.failed(request, failure));
         });
+    }
+
+    /** Whether this is a new bucket that could get a number that a recovery has forgotten, unless the level rises. */
+    private boolean mayInherit(Command command) {
+        AuthorityState state = authority.authority().state();
+        return command instanceof Command.DeclareBucket
+                && state.charter().generation() > 1
+                && state.canEnable(Feature.SKIPPED_NUMBERS);
     }
 
     /** The command leaves this node only at its feature level, because an older Raft leader could not read it. */

@@ -3,6 +3,7 @@ package dev.kvorum.server.admin;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.Command.ChangeJobs;
+import dev.kvorum.core.authority.command.RefusalCode;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
@@ -13,6 +14,7 @@ import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.node.backup.Shelf;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.server.door.AuthorityControl;
@@ -124,8 +126,35 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
         JobOrder order = orderById.apply(id);
         Command command = new ChangeJobs(new JobChange.Ask(id, order, nowMs));
         return prepare(decisions, command, order.neededFeature())
+                .compose(ready -> keepPrivate(order.selection(), decisions, command))
                 .compose(ready -> decisions.decide(command))
                 .map(after -> shown(after.state().jobs().find(order).orElseThrow()));
+    }
+
+    /** Sees to it that a restore does not hand the keys of a private bucket to anonymous clients. */
+    private Future<?> keepPrivate(JobOrder.@Nullable Selection keys, Decisions decisions, Command command) {
+        AuthorityState state = state();
+        if (keys == null || !isPrivate(keys.bucket(), state) || keys.into().equals(keys.bucket())) {
+            return Future.succeededFuture();
+        }
+        boolean exists =
+                state.buckets().stream().anyMatch(bucket -> bucket.name().equals(keys.into()));
+        boolean admitsAnonymous = keyring.policy().anonymous();
+        if (exists && admitsAnonymous && !state.isPrivate(keys.into())) {
+            throw new Refused(Problem.of(
+                    409,
+                    RefusalCode.BUCKET_EXISTS.word(),
+                    "bucket " + keys.bucket() + " was created for a user, but anonymous clients can read bucket "
+                            + keys.into() + "; restore into a bucket that does not exist yet"));
+        }
+        return !exists && (admitsAnonymous || state.canEnable(Feature.PRIVATE_BUCKETS))
+                ? prepare(decisions, command, Feature.PRIVATE_BUCKETS)
+                : Future.succeededFuture();
+    }
+
+    /** The Redis of a KVUser may exist only in the backups of an ancestor. */
+    private static boolean isPrivate(String bucket, AuthorityState state) {
+        return state.isPrivate(bucket) || BucketSettings.led(bucket).isPrivate();
     }
 
     /** Checks the command before it raises the level, because that ends the way back to an older release. */

@@ -59,6 +59,17 @@ record Decisions(Vertx vertx, AuthorityControl authority, long session) {
         });
     }
 
+    /**
+     * Raises the feature level if all nodes allow it, and if the name is that of a bucket that may be private only as
+     * long as a user has that name. From then on, adding or deleting that user neither closes nor opens the bucket.
+     */
+    Future<?> settlePrivacyOf(String name, AuthorityState state) {
+        boolean isUnsettled = state.canEnable(Feature.PRIVATE_BUCKETS)
+                && state.buckets().stream()
+                        .anyMatch(bucket -> bucket.name().equals(name) && bucket.isRedis() && !bucket.hasDatabase());
+        return isUnsettled ? raise(Feature.PRIVATE_BUCKETS) : Future.succeededFuture();
+    }
+
     /** Throws {@link Refused} if the authority would refuse the command in this state. Commits nothing. */
     static void rehearse(AuthorityState state, long applied, Command command) {
         Submission entry = new Submission(new CommandId(0, 0), applied, 0, command);

@@ -42,7 +42,8 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
         NodeRequests.readJson(request, MAX_BODY_BYTES, body -> {
             // The body is checked first, because a raise ends the way back to an older release.
             PutUser put = UserJson.put(name, body, state.charter().salt(), node.clusterMs());
-            Future<?> raised = holdsUsers(state) ? Future.succeededFuture() : decisions.raise(Feature.SECURITY);
+            Future<?> raised =
+                    holdsUsers(state) ? decisions.settlePrivacyOf(name, state) : decisions.raise(Feature.SECURITY);
             RingRequests.answer(request, raised.compose(ready -> keep(decisions, put)));
         });
     }
@@ -52,8 +53,11 @@ record UserRequests(Vertx vertx, NodeView node, AuthorityControl authority) {
         Decisions decisions = new Decisions(vertx, authority, AuthorityRequests.session(request));
         Future<AuthorityView> gone = decisions
                 .present()
-                .compose(now ->
-                        holdsUsers(now.state()) ? decisions.decide(new DeleteUser(name)) : Future.succeededFuture(now));
+                .compose(now -> holdsUsers(now.state())
+                        ? decisions
+                                .settlePrivacyOf(name, now.state())
+                                .compose(_ -> decisions.decide(new DeleteUser(name)))
+                        : Future.succeededFuture(now));
         RingRequests.answer(request, gone.map(RingOrder::done));
     }
 

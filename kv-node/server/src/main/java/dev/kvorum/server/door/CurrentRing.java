@@ -1,5 +1,6 @@
 package dev.kvorum.server.door;
 
+import dev.kvorum.core.access.User;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -16,6 +17,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,7 @@ public final class CurrentRing {
     private final Ring ring;
     private final Map<String, Bucket> byName = new HashMap<>();
     private final @Nullable Bucket[] byDatabase = new Bucket[BucketSettings.DATABASES];
+    private final BitSet privateBuckets = new BitSet();
     private final Bucket defaultBucket;
     private final Durability durability;
     private final boolean showsDefaultAsCluster;
@@ -138,6 +141,7 @@ public final class CurrentRing {
         List<BucketSettings> buckets = state.buckets();
         for (int number = 0; number < buckets.size(); number++) {
             BucketSettings settings = buckets.get(number);
+            privateBuckets.set(number, state.isPrivate(number));
             if (settings.isDeleted()) {
                 continue;
             }
@@ -183,6 +187,21 @@ public final class CurrentRing {
     public @Nullable Failed deletion(int number) {
         BucketSettings bucket = state.buckets().get(number);
         return bucket.isDeleted() ? Failed.deleted(bucket) : null;
+    }
+
+    /** Whether anonymous clients are kept out of the bucket of this number. */
+    public boolean isPrivate(int number) {
+        return privateBuckets.get(number);
+    }
+
+    /** The buckets that exist and that this user may know of; null stands for an anonymous client. */
+    public List<BucketSettings> bucketsShownTo(@Nullable User user) {
+        return IntStream.range(0, buckets().size())
+                .filter(number -> user != null || !isPrivate(number))
+                .mapToObj(buckets()::get)
+                .filter(bucket ->
+                        !bucket.isDeleted() && (user == null || user.rights().hasAnyOn(bucket.name())))
+                .toList();
     }
 
     /** The replicas of the shard that holds this slot. */

@@ -4,7 +4,6 @@ import dev.kvorum.core.access.User;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.ring.Bootstrap;
-import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.config.DoorSettings;
 import dev.kvorum.server.door.BucketName;
@@ -25,7 +24,6 @@ import dev.kvorum.server.web.Query;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.http.HttpServerRequest;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -86,7 +84,8 @@ final class HttpRequests {
             case LIST_KEYS ->
                 new KeyListing(request, inNamedBucket(principal, route, path), requests, node.clusterKeys())
                         .answer(query);
-            case WATCH -> watches.open(request, WatchQuery.of(request, inNamedBucket(principal, route, path), query));
+            case WATCH ->
+                watches.open(request, WatchQuery.of(request, inNamedBucket(principal, route, path), query, node));
             case GET_VALUE, GET_VALYE -> plain.get(request, inDefaultBucket(principal, route), query);
             case PUT_VALUE -> plain.put(request, inDefaultBucket(principal, route), query);
             case BATCH -> batches.handle(request, inNamedBucket(principal, route, path), query);
@@ -101,6 +100,9 @@ final class HttpRequests {
 
     /** Answers a request that this class or the server has refused. */
     static void refuse(HttpServerRequest request, Problem problem) {
+        if (problem.status() == 401) {
+            request.response().putHeader("WWW-Authenticate", CHALLENGE);
+        }
         boolean isWatch =
                 HttpRoute.of(request.method(), originForm(request.uri()).split("\\?", 2)[0]) == HttpRoute.WATCH;
         if (isWatch) {
@@ -142,11 +144,8 @@ final class HttpRequests {
     }
 
     private static byte[] buckets(CurrentRing founded, @Nullable User user) {
-        List<BucketSettings> shown = founded.buckets().stream()
-                .filter(bucket -> user == null || user.rights().hasAnyOn(bucket.name()))
-                .toList();
         JsonText json = new JsonText().beginObject().name("buckets");
-        RingJson.buckets(shown, json);
+        RingJson.buckets(founded.bucketsShownTo(user), json);
         String own = user == null
                 ? Objects.requireNonNull(founded.database(0)).name()
                 : user.rights().defaultBucket();

@@ -119,6 +119,10 @@ record Permit(Principal principal, HttpRoute route, CurrentRing founded, BucketN
                     ErrorCode.BUCKET_UNKNOWN.word(),
                     "there is no bucket \"" + named + "\"; " + named.remedy("GET /v1/buckets lists them")));
         }
+        if (founded.isPrivate(bucket.number()) && principal.knownUser() == null) {
+            throw principal.loginNeeded(
+                    bucketName(), "bucket " + bucketName() + " was created for a user; send that user's password");
+        }
         return bucket;
     }
 }

@@ -4,6 +4,7 @@ import dev.kvorum.core.access.Access;
 import dev.kvorum.core.lane.watch.Selection;
 import dev.kvorum.core.node.watch.WatchCursor;
 import dev.kvorum.server.door.CurrentRing;
+import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.value.ValueText;
 import dev.kvorum.server.watch.Watches;
 import dev.kvorum.server.web.Query;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class WatchQuery {
     private WatchQuery() {}
 
-    static Watches.Wish of(HttpServerRequest request, Permit permit, Query query) {
+    static Watches.Wish of(HttpServerRequest request, Permit permit, Query query, NodeView node) {
         Selection selection = selection(permit, query.bytes("key"), query.bytes("prefix"));
         ValueText.Form values = ValueText.Form.of(query);
         String inQuery = Objects.requireNonNullElse(query.text("cursor"), "");
@@ -31,7 +32,10 @@ final class WatchQuery {
         String bucket = permit.bucketName();
         BooleanSupplier isAllowed =
                 permit.principal().visitor().keeps(rights -> rights.allows(Access.READ, bucket, selection.bytes()));
-        return new Watches.Wish(selection, cursor, values, isAllowed);
+        int number = permit.anyPart().number();
+        BooleanSupplier staysOpen = () -> isAllowed.getAsBoolean()
+                && !Objects.requireNonNull(node.founded()).isPrivate(number);
+        return new Watches.Wish(selection, cursor, values, permit.principal().user() == null ? staysOpen : isAllowed);
     }
 
     /** Unlike a listing, a watch needs the right to its whole prefix: a cursor could not follow changing parts. */

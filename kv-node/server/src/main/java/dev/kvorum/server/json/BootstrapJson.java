@@ -72,6 +72,7 @@ public final class BootstrapJson {
                 fields.texts("lineage", id -> id),
                 fields.text("backup"),
                 fields.texts("buckets", name -> name),
+                fields.has("privateBuckets") ? fields.texts("privateBuckets", name -> name) : List.of(),
                 fields.number("restoredAtMs"));
         PointRef point = RestoreSource.of(origin).point();
         if (fields.has("point")) {
@@ -91,6 +92,10 @@ public final class BootstrapJson {
             origin.lineage().forEach(json::value);
             json.endArray().field("backup", origin.backup()).name("buckets").beginArray();
             origin.buckets().forEach(json::value);
+            if (!origin.privateBuckets().isEmpty()) {
+                json.endArray().name("privateBuckets").beginArray();
+                origin.privateBuckets().forEach(json::value);
+            }
             json.endArray().field("restoredAtMs", origin.restoredAtMs());
             PointsJson.point(RestoreSource.of(origin).point(), json);
             json.endObject();
@@ -139,7 +144,8 @@ public final class BootstrapJson {
                         isImplied.test("write") ? Level.QUORUM : fields.parsed("write", Level::parse),
                         !isImplied.test("sloppy") && fields.bool("sloppy"))
                 .with(traits(fields, isRedis ? BucketTraits.REDIS : BucketTraits.STANDARD));
-        return fields.has("database") ? bucket.withDatabase(fields.integer("database")) : bucket;
+        BucketSettings open = fields.has("database") ? bucket.withDatabase(fields.integer("database")) : bucket;
+        return fields.has("private") && fields.bool("private") ? open.asPrivate() : open;
     }
 
     private static BucketTraits traits(JsonFields fields, BucketTraits defaults) {

@@ -71,6 +71,9 @@ public final class RingJson {
                 json.field("database", bucket.database());
             }
             traits(bucket.traits(), json);
+            if (bucket.markedPrivate()) {
+                json.name("private").value(true);
+            }
             json.endObject();
         }
         json.endArray();

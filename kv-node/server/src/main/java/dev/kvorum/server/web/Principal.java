@@ -34,7 +34,15 @@ public record Principal(
 
     /** Writes to the audit log that the user lacks a right, and returns the refusal to throw. */
     public Refused forbidden(@Nullable String bucket, String why) {
-        Problem problem = Problem.of(403, "forbidden", "user " + name + " " + why);
+        return audited(bucket, Problem.of(403, "forbidden", "user " + name + " " + why));
+    }
+
+    /** The same for an anonymous request that only a user may send. */
+    public Refused loginNeeded(String bucket, String detail) {
+        return audited(bucket, Problem.of(401, "unauthenticated", detail));
+    }
+
+    private Refused audited(@Nullable String bucket, Problem problem) {
         visitor.auditAs(name, action, bucket, problem.code());
         return new Refused(problem);
     }

@@ -15,6 +15,7 @@ import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.door.FakeAuthority;
 import dev.kvorum.server.door.FakeNode;
 import dev.kvorum.server.door.LoggedLines;
+import dev.kvorum.server.door.RawSocket;
 import dev.kvorum.server.door.WebUsers;
 import dev.kvorum.testkit.Http;
 import io.vertx.core.json.JsonObject;
@@ -67,6 +68,20 @@ class AdminUsersIT extends AdminTalk {
                 .contains("close");
     }
 
+    @Test
+    void aNodeWithoutATokenObeysNeitherAWebPageNorAProxyOnItsHost() {
+        assertRoutes(Route.Caller.ANYONE, 403, "Origin", "https://example.com", "Content-Type", "application/json");
+        assertRoutes(Route.Caller.ANYONE, 403, "Sec-Fetch-Site", "cross-site", "Authorization", "Bearer any");
+        assertRoutes(Route.Caller.ANYONE, 403, "X-Forwarded-For", "192.0.2.1");
+        try (var rebound = new RawSocket(port)) {
+            rebound.send("GET /admin/v1/node HTTP/1.1\r\nHost: example.com:9600\r\nConnection: close\r\n\r\n");
+            assertThat(rebound.readAll()).startsWith("HTTP/1.1 403").contains("KVORUM_ADMIN_TOKEN_FILE");
+        }
+        fixture.node.users(
+                WebUsers.one("ada", new Rights("orders", Rights.on("orders").onKeys(), AdminRole.FULL, 0)));
+        assertRoutes(Route.Caller.FULL, 0, "X-Forwarded-For", "192.0.2.1", bearer("ada")[0], bearer("ada")[1]);
+    }
+
     /** The query is checked right after the caller. So a wrong one shows who gets in, and no handler runs. */
     private void assertRoutes(Route.Caller highest, int refusal, String... headers) {
         for (Route route : Routes.ALL) {
@@ -93,6 +108,19 @@ class AdminUsersIT extends AdminTalk {
                 .contains("session_unknown");
         assertThat(send("DELETE", SHOP, "").statusCode()).isEqualTo(200);
         assertThat(state().users().accounts()).isEmpty();
+    }
+
+    @Test
+    void deletingAUserFirstMarksTheRedisThatTheFormerCommandCreatedForIt() {
+        updateNodes();
+        authority.decideNow(0, new Command.RaiseFeatureLevel(Feature.CHANGE_LOG.level()));
+        put(body("one").put("defaultBucket", "shop"));
+        assertThat(state().features()).doesNotContain(Feature.PRIVATE_BUCKETS);
+        authority.decideNow(0, new Command.DeclareBucket(BucketSettings.redis("shop")));
+
+        assertThat(send("DELETE", SHOP, "").statusCode()).isEqualTo(200);
+
+        assertThat(state().buckets()).endsWith(BucketSettings.redis("shop").asPrivate());
     }
 
     @Test

@@ -7,6 +7,7 @@ import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.control.FirstReleaseIT;
 import dev.kvorum.server.door.ClusterControl.Recovery;
 import java.util.List;
@@ -44,9 +45,12 @@ class RecoverIT extends OnRealNodes {
         nodes.awaitLinked();
     }
 
-    /** Node 0 is down while shards move from node 4 to node 1. Then the cluster is recovered at node 0. */
+    /**
+     * Node 0 is down while a bucket is declared and filled, and shards move from node 4 to node 1. Then the cluster is
+     * recovered at node 0.
+     */
     @Test
-    void afterForgottenMovesEachNodeHoldsExactlyTheShardsOfTheRecoveredRing() throws Exception {
+    void afterForgottenChangesEachNodeHoldsExactlyTheShardsAndBucketsOfTheRecoveredState() throws Exception {
         start(Map.of("KVORUM_LOOPS", "1"), 5);
         nodes.foundAll();
         for (int key = 0; key < KEYS; key++) {
@@ -61,6 +65,12 @@ class RecoverIT extends OnRealNodes {
         nodes.awaitState(4, NodeStanding.State.READY);
         assertThat(count(4)).as("the source, as soon as it votes").isEqualTo(before.get(4));
         LoopbackNodes.awaitTrue("the target has deleted its strays", () -> counts().equals(before));
+
+        bucket(0, "later");
+        LoopbackNodes.awaitTrue(
+                "the next bucket serves",
+                () -> ask(0, "KV.BUCKET later GET k").getFirst().startsWith("$"));
+        assertThat(ask(0, "KV.BUCKET later GET k")).containsExactly("$-1");
     }
 
     private void moveWithoutNodeZero(List<Long> before) throws Exception {
@@ -68,8 +78,11 @@ class RecoverIT extends OnRealNodes {
         admin.ask(1, "PATCH", "ring/settings", "{\"maxConcurrentMovesPerNode\":32}");
         LoopbackNodes.awaitTrue(
                 "node 0 may move shards",
-                () -> AuthorityIT.view(nodes, 0).state().featureLevel() > 0);
+                () -> AuthorityIT.view(nodes, 0).state().featureLevel() == Feature.KNOWN_LEVEL);
         nodes.stop(0);
+        bucket(1, "forgotten");
+        LoopbackNodes.awaitTrue(
+                "it has a key", () -> ask(1, "KV.BUCKET forgotten SET k v").contains("+OK"));
         LoopbackNodes.awaitTrue(
                 "the change begins",
                 () -> admin.code(1, "POST", "ring/changes", Administrator.target(0, 1, 2, 3))
@@ -98,8 +111,11 @@ class RecoverIT extends OnRealNodes {
         return IntStream.range(0, 5).mapToObj(this::count).toList();
     }
 
+    /** The node's keys in the bucket {@code default}. */
     private long count(int node) {
-        return FirstReleaseIT.objects(nodes.server(node).process().store()).size();
+        return FirstReleaseIT.objects(nodes.server(node).process().store()).keySet().stream()
+                .filter(key -> key.startsWith("0/"))
+                .count();
     }
 
     private void loseMost() throws Exception {

@@ -8,7 +8,8 @@ import java.util.regex.Pattern;
 /**
  * The Redis bucket of a KVUser with {@code spec.redis} or {@code spec.shardedRedis}. Its name depends only on its kind
  * and on the user's name in the cluster, so a KVUser that is created again, also in a restored cluster, finds its keys.
- * A restore learns the kind from the name. The form of the names must never change.
+ * A restore learns the kind from the name, and nodes keep anonymous clients out by it. The form of the names must
+ * never change.
  */
 public final class UserRedis {
 

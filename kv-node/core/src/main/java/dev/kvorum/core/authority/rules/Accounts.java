@@ -45,6 +45,16 @@ final class Accounts {
         return draft.done();
     }
 
+    /**
+     * Keeps a node with a forgotten version of a user from passing for one with the newest. Revision 0 stays, because
+     * it says that the cluster has never had a user.
+     */
+    static void skipRevisions(StateDraft draft) {
+        if (draft.users.revision() > 0) {
+            draft.users = new Users(draft.charter.salt(), Rules.block(draft.users.revision()), draft.users.accounts());
+        }
+    }
+
     /** An end only ever comes nearer, so that repeating a command does not keep an old password alive. */
     private static List<FormerPassword> formerAfter(Account before, PutUser put) {
         PasswordHash replaced = before.user().password();

@@ -9,6 +9,7 @@ import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
@@ -83,11 +84,19 @@ final class Backups {
                 .orElse(null);
         if (keys != null
                 && !has(draft, keys.into())
-                && new Buckets().declare(draft, declare.source().copyNamed(keys.into())) instanceof Refused refused) {
+                && new Buckets().declare(draft, copyOf(declare.source(), keys.into(), draft))
+                        instanceof Refused refused) {
             var why = new Setback(
                     Setback.BUCKET_REFUSED, "bucket " + keys.into() + " cannot be created: " + refused.detail());
             draft.jobs = draft.jobs.after(new JobChange.Fail(declare.id(), why, declare.atMs()));
         }
+    }
+
+    /** A copy of a private bucket is private. Its backup may be older than its mark. */
+    private static BucketSettings copyOf(BucketSettings source, String name, StateDraft draft) {
+        boolean isPrivate = draft.featureLevel >= Feature.PRIVATE_BUCKETS.level()
+                && (source.isPrivate() || draft.toState().isPrivate(source.name()));
+        return isPrivate ? source.copyNamed(name).asPrivate() : source.copyNamed(name);
     }
 
     /** A backup gets the ranges that the shards have now, because a split may have overtaken the command. */

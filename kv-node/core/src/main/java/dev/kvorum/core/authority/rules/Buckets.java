@@ -13,6 +13,7 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * loss would assume more copies than earlier writes have.
  */
 final class Buckets {
+
+    /** How many new buckets a recovery by force may forget without harm. */
+    static final int SKIPPED_NUMBERS = 256;
 
     static int weakestWrite(int factor, List<BucketSettings> buckets) {
         return buckets.stream()
@@ -33,7 +37,7 @@ final class Buckets {
     CommandResult declare(StateDraft draft, BucketSettings settings) {
         int known = find(draft, settings.name());
         if (known >= 0) {
-            return draft.buckets.get(known).equals(settings)
+            return draft.buckets.get(known).equals(withMarkOf(draft.buckets.get(known), settings))
                     ? draft.done()
                     : refuse(
                             RefusalCode.BUCKET_EXISTS,
@@ -76,10 +80,39 @@ final class Buckets {
             return refuse(
                     RefusalCode.BUCKET_FIXED,
                     "write of bucket " + settings.name() + " is " + before.write() + " and may only fall, not rise to "
-                            + settings.write() + ": earlier writes are on fewer replicas; declare another bucket");
+                            + settings.write()
+                            + ": earlier writes are on fewer replicas; declare another bucket and copy");
         }
         String fixed = fixedTrait(before, settings);
-        return fixed == null ? keep(draft, known, settings) : refuse(RefusalCode.BUCKET_FIXED, fixed);
+        return fixed == null
+                ? keep(draft, known, withMarkOf(before, settings))
+                : refuse(RefusalCode.BUCKET_FIXED, fixed);
+    }
+
+    /** The operator's commands name no mark, and must not open a bucket. */
+    private static BucketSettings withMarkOf(BucketSettings present, BucketSettings asked) {
+        return present.markedPrivate() ? asked.asPrivate() : asked;
+    }
+
+    /** Called before the feature level rises, from which on only a mark or the name makes a bucket private. */
+    static void markPrivate(StateDraft draft) {
+        AuthorityState before = draft.toState();
+        for (int number = 0; number < draft.buckets.size(); number++) {
+            if (before.isPrivate(number) && !draft.buckets.get(number).isPrivate()) {
+                draft.buckets.set(number, draft.buckets.get(number).asPrivate());
+            }
+        }
+    }
+
+    /**
+     * Occupies the numbers that a lost generation may have given to buckets, whose keys the nodes still store. They
+     * count as deleted, so those keys are purged. Half of the free numbers always remain.
+     */
+    static void skipNumbers(StateDraft draft) {
+        boolean hasLeaders = draft.buckets.stream().anyMatch(BucketSettings::isLed);
+        BucketSettings forgotten = hasLeaders ? BucketSettings.led("forgotten") : BucketSettings.named("forgotten");
+        int free = AuthorityState.MAX_BUCKET_NUMBERS - draft.buckets.size();
+        draft.buckets.addAll(Collections.nCopies(Math.min(SKIPPED_NUMBERS, free / 2), forgotten.deleted()));
     }
 
     CommandResult delete(StateDraft draft, String id) {
@@ -204,6 +237,7 @@ final class Buckets {
                 : "conflict " + bucket.conflict() + ", read " + bucket.read() + ", write " + bucket.write();
         return rules
                 + (bucket.hasDatabase() ? ", database " + bucket.database() : "")
+                + (bucket.markedPrivate() ? ", private" : "")
                 + (bucket.isRedis() ? ", redis" : "")
                 + (bucket.oneSlot() ? ", oneSlot" : "")
                 + (bucket.crossSlot() ? ", crossSlot" : "")

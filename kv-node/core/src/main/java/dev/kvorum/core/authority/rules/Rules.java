@@ -42,6 +42,7 @@ import dev.kvorum.core.authority.state.ShardState;
 import dev.kvorum.core.authority.state.StateDraft;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import java.util.List;
@@ -247,8 +248,20 @@ public final class Rules {
                 return new Refused(RefusalCode.BUILD_TOO_OLD, whyBelow(level, node));
             }
         }
+        if (begins(Feature.PRIVATE_BUCKETS, draft, level)) {
+            Buckets.markPrivate(draft);
+        }
+        if (begins(Feature.SKIPPED_NUMBERS, draft, level) && draft.charter.generation() > 1) {
+            Buckets.skipNumbers(draft);
+            // The lanes search for keys to purge when a row changes.
+            draft.toState().rows().forEach(draft::announce);
+        }
         draft.featureLevel = Math.max(draft.featureLevel, level);
         return draft.done();
+    }
+
+    private static boolean begins(Feature feature, StateDraft draft, int level) {
+        return draft.featureLevel < feature.level() && level >= feature.level();
     }
 
     private static String whyBelow(int level, NodeEntry node) {
@@ -315,6 +328,10 @@ public final class Rules {
         draft.session = new OperatorSession(block(draft.session.number()), draft.session.operator());
         draft.epoch = block(draft.epoch);
         draft.jobs = draft.jobs.afterRecovery();
+        if (draft.featureLevel >= Feature.SKIPPED_NUMBERS.level()) {
+            Buckets.skipNumbers(draft);
+            Accounts.skipRevisions(draft);
+        }
         shards.renewAll(draft);
         return draft.done();
     }

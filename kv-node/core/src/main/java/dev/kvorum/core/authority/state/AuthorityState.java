@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.state;
 
+import dev.kvorum.core.access.Account;
 import dev.kvorum.core.access.Users;
 import dev.kvorum.core.authority.command.ClusterSetting;
 import dev.kvorum.core.authority.command.NodeState;
@@ -133,13 +134,34 @@ public record AuthorityState(
 
     /**
      * The id by which a bucket is deleted, such as {@code shop.3f9a12bc}. A later bucket of that name has another id,
-     * also in a restored cluster, or after a recovery by force that gives out a forgotten number again.
+     * also in a restored cluster or after a recovery by force.
      */
     public String bucketId(int number) {
         int serial = (int) charter.generation() * MAX_BUCKET_NUMBERS + number;
         // An odd factor keeps different serials apart, and spreads them so that a typo hits no other id.
         int suffix = Long.hashCode(charter.documentHash()) + serial * 0x9e3779b1;
         return buckets.get(number).declaredName() + "." + HexFormat.of().toHexDigits(suffix);
+    }
+
+    /**
+     * Whether anonymous clients are kept out of the bucket of this number. Before buckets can be marked, the command
+     * {@code user create --redis} leaves only one sign: a Redis bucket without a number that has its user's name.
+     */
+    public boolean isPrivate(int number) {
+        BucketSettings bucket = buckets.get(number);
+        Account namesake = featureLevel < Feature.PRIVATE_BUCKETS.level() ? users.account(bucket.name()) : null;
+        return bucket.isPrivate()
+                || (namesake != null
+                        && bucket.isRedis()
+                        && !bucket.hasDatabase()
+                        && namesake.user().owner().isEmpty()
+                        && namesake.user().rights().hasAnyOn(bucket.name()));
+    }
+
+    /** Whether the latest bucket of this name is private, or was so until its deletion. */
+    public boolean isPrivate(String name) {
+        int number = buckets.stream().map(BucketSettings::declaredName).toList().lastIndexOf(name);
+        return number >= 0 && isPrivate(number);
     }
 
     /** The row of each shard, in order of shard numbers. */

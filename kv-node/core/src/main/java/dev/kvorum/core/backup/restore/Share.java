@@ -59,6 +59,10 @@ public final class Share {
                 lineage,
                 new RestoreSource(ref, point).name(),
                 manifest.buckets().stream().map(BucketSettings::name).toList(),
+                manifest.buckets().stream()
+                        .filter(bucket -> bucket.markedPrivate() && !bucket.isDeleted())
+                        .map(BucketSettings::name)
+                        .toList(),
                 0);
     }
 

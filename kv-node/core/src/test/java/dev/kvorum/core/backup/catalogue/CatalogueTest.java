@@ -112,7 +112,7 @@ class CatalogueTest {
         add("another", 5, 0);
         unreadable.add(new Catalogue.Unreadable(ref("another", 10), BackupFailure.Code.FILE_DAMAGED, "flipped"));
         var line = new Lineage(
-                "c", new Bootstrap.Origin(List.of("a", "b"), origin.ref().id(), List.of(), 3_000));
+                "c", new Bootstrap.Origin(List.of("a", "b"), origin.ref().id(), List.of(), List.of(), 3_000));
         assertThat(line.find(catalogue(), "latest")).isEqualTo(origin);
 
         Summary own = add("c", 5, 0, "a", "b");

@@ -137,7 +137,7 @@ class TimelineTest {
     @Test
     void aRestoredClusterGoesBackToItsAncestorsPointsFromBeforeItsBootstrap() {
         RestoreSource loaded = log.timeline().at(3_000).sourceIn("a");
-        var origin = new Bootstrap.Origin(List.of("a"), loaded.name(), List.of(), 6_500);
+        var origin = new Bootstrap.Origin(List.of("a"), loaded.name(), List.of(), List.of(), 6_500);
         Logs own = new Logs("b", 20_000, "a").base().points(2);
 
         Past past =

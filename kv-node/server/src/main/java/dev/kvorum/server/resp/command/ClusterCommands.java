@@ -248,8 +248,8 @@ record ClusterCommands(NodeView node, HostNames hosts, KeyspaceCommands keyspace
         User user = connection.admission().visitor().user();
         CurrentRing.Bucket own = KeyCommands.bucketOf(connection, founded);
         StringBuilder lines = new StringBuilder();
-        for (BucketSettings bucket : founded.buckets()) {
-            if (bucket.oneSlot() && (user == null || user.rights().hasAnyOn(bucket.name()))) {
+        for (BucketSettings bucket : founded.bucketsShownTo(user)) {
+            if (bucket.oneSlot()) {
                 String slot = ":" + bucket.slots().first() + "\r\n";
                 lines.append("kvorum_slot_").append(bucket.name()).append(slot);
                 lines.append(own != null && own.name().equals(bucket.name()) ? "kvorum_slot_" + slot : "");

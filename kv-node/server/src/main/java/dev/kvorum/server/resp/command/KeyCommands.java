@@ -43,6 +43,12 @@ record KeyCommands(NodeView node) {
     CurrentRing.Bucket bucket(RespConnection connection) {
         CurrentRing.Bucket bucket = bucketOf(connection, founded());
         if (bucket == null) {
+            CurrentRing.Bucket meant = connection.choices().meant(founded());
+            if (meant != null && connection.choices().isBarred(meant.number())) {
+                throw new Refusal(connection
+                        .choices()
+                        .barredFrom(meant.name(), connection.client().command()));
+            }
             BucketName name = connection.choices().named(founded());
             throw new Refusal("ERR bucket_unknown there is no bucket " + name + "; " + name.remedy("create it"));
         }

@@ -100,10 +100,26 @@ public final class Choices {
         return name == null && user != null ? user.rights().defaultBucket() : name;
     }
 
-    /** The bucket or database of the present command; null if it does not exist. */
+    /** The bucket or database of the present command; null if it is missing or {@linkplain #isBarred barred}. */
     public CurrentRing.@Nullable Bucket bucket(CurrentRing founded) {
         CurrentRing.Bucket bucket = find(founded, bucketName);
         return bucket == null ? null : bucket.withDatabase(database);
+    }
+
+    /** Whether the bucket of this number is private, and the connection has no user. */
+    public boolean isBarred(int bucket) {
+        return visitor.user() == null && Objects.requireNonNull(founded()).isPrivate(bucket);
+    }
+
+    /** Audits that a bucket is barred, and returns the error line. */
+    public String barredFrom(String bucket, String action) {
+        visitor.audit(action, bucket, "forbidden");
+        return "NOPERM forbidden bucket " + bucket + " was created for a user; send AUTH with that user's password";
+    }
+
+    /** The bucket that the present command means, even if it is barred. Only for wording a refusal. */
+    public CurrentRing.@Nullable Bucket meant(CurrentRing founded) {
+        return lookUp(founded, bucketName);
     }
 
     /** The bucket of commands for which the client has chosen none; null if it does not exist. */
@@ -118,13 +134,20 @@ public final class Choices {
     }
 
     private CurrentRing.@Nullable Bucket find(CurrentRing founded, @Nullable String chosen) {
+        CurrentRing.Bucket bucket = lookUp(founded, chosen);
+        return bucket == null || isBarred(bucket.number()) ? null : bucket;
+    }
+
+    private CurrentRing.@Nullable Bucket lookUp(CurrentRing founded, @Nullable String chosen) {
         String name = orDefault(chosen);
         return name == null ? founded.database(0) : founded.bucket(name);
     }
 
     /** What {@code SELECT} would choose, by number. The user may lack the permissions. */
     public SortedMap<Integer, CurrentRing.Bucket> selectable(CurrentRing founded) {
-        return founded.selectable(find(founded, selection.bucket), find(founded, null));
+        var all = founded.selectable(lookUp(founded, selection.bucket), lookUp(founded, null));
+        all.values().removeIf(bucket -> isBarred(bucket.number()));
+        return all;
     }
 
     /** The node's ring; null until it has joined a cluster. */

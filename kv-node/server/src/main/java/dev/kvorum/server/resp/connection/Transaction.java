@@ -206,6 +206,9 @@ public final class Transaction {
             responder.reply(replies(List.of()));
             return;
         }
+        if (choices.isBarred(unit.bucket().number())) {
+            throw new Refusal(choices.barredFrom(unit.bucket().name(), "exec"));
+        }
         var program = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
         choices.options().chosen().check(unit.bucket());
         if (responder.admit(unit.bucket(), program)) {

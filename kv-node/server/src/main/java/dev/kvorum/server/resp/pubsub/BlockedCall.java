@@ -122,6 +122,9 @@ public final class BlockedCall implements BlockingCall.Client {
         if (!client.isAdmitted()) {
             throw new CommandError(connection.admission().refusal(spec.name()));
         }
+        if (connection.choices().isBarred(bucket.number())) {
+            throw new CommandError(connection.choices().barredFrom(bucket.name(), spec.name()));
+        }
         Step step = connection.session().step(bucket, Objects.requireNonNull(Specs.named(words.name())), words);
         int timeoutMs = connection.loop().config().requestTimeoutMs();
         return connection.choices().options().request(bucket, step.key(), step.operation(), timeoutMs);

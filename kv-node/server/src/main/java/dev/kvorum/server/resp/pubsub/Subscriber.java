@@ -172,7 +172,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         if (deleted.isPresent()) {
             endOnce(deleted.get());
         } else if (!all().stream()
-                .allMatch(topic -> isAdmitted() && rights(topic).maySubscribe(topic))) {
+                .allMatch(topic -> reaches(topic) && rights(topic).maySubscribe(topic))) {
             connection.admission().visitor().audit("subscribe", null, "forbidden");
             connection.abort();
         }
@@ -197,7 +197,7 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
         Topic.Kind kind = subscribed.kind();
         if (!ofKind(kind).contains(subscribed)
                 || (connection.loop().config().servesSentinelClients() && subscribed.redirectsSentinelClients())
-                || !isAdmitted()
+                || !reaches(subscribed)
                 || !rights(subscribed).mayRead(message.subject())) {
             return;
         }
@@ -247,6 +247,10 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
 
     boolean isAdmitted() {
         return connection.admission().visitor().verdict() == Verdict.ADMITTED;
+    }
+
+    private boolean reaches(Topic topic) {
+        return isAdmitted() && !connection.choices().isBarred(topic.baseBucket());
     }
 
     private void endOnce(String error) {

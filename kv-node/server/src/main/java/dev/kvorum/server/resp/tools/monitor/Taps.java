@@ -97,7 +97,7 @@ final class Taps {
         CurrentRing.Bucket bucket =
                 founded == null ? null : connection.choices().bucket(founded);
         for (Tap tap : taps) {
-            if (tap.viewer.maySee(connection, bucket == null ? null : bucket.name(), command, arguments)) {
+            if (tap.viewer.maySee(connection, bucket, command, arguments)) {
                 tap.add(() ->
                         MonitorLine.of(connection.choices().databaseNumber(bucket), connection, command, arguments));
             }

@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.tools.monitor;
 
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.Rights;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Command;
 import dev.kvorum.server.resp.connection.Need;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which commands a monitor's user may see.
  *
- * @param rights null for an anonymous client, which may read every bucket
+ * @param rights null for an anonymous client, which may read every bucket that is not private
  */
 record Viewer(String user, @Nullable Rights rights) {
 
@@ -22,14 +23,15 @@ record Viewer(String user, @Nullable Rights rights) {
 
     private static final Set<String> OF_TRANSACTIONS = Set.of("multi", "exec", "discard", "unwatch");
 
-    /** The bucket is that of the command, or null if it does not exist. */
-    boolean maySee(RespConnection sender, @Nullable String bucket, Command command, Arguments arguments) {
+    /** {@code target} is the bucket of the command, or null if it does not exist. */
+    boolean maySee(RespConnection sender, CurrentRing.@Nullable Bucket target, Command command, Arguments arguments) {
         if (HIDDEN.contains(command.name())) {
             return false;
         }
         if (rights == null) {
-            return true;
+            return sender.admission().visitor().user() == null || (isOpen(target, sender) && !isBucketChoice(command));
         }
+        String bucket = target == null ? null : target.name();
         if (isAboutTheConnection(command)) {
             return sender.admission().userName().equals(user)
                     || (OF_TRANSACTIONS.contains(command.name())
@@ -45,6 +47,16 @@ record Viewer(String user, @Nullable Rights rights) {
         int[] places = rights.hasAnyOn(bucket) ? namesIn(command, arguments) : new int[0];
         return places.length > 0
                 && IntStream.of(places).allMatch(at -> arguments.isAllowed(at, Access.READ, rights, bucket));
+    }
+
+    private static boolean isOpen(CurrentRing.@Nullable Bucket bucket, RespConnection sender) {
+        CurrentRing founded = sender.choices().founded();
+        return bucket != null && founded != null && !founded.isPrivate(bucket.number());
+    }
+
+    /** It may name a private bucket, while the connection is still in an open one. */
+    private static boolean isBucketChoice(Command command) {
+        return command.name().equals("kv.bucket");
     }
 
     private static boolean isAboutTheConnection(Command command) {

@@ -327,7 +327,7 @@ final class TrackingClient implements Caching, ClientCache.Client {
         Rights present = presentRights();
         CurrentRing founded = Objects.requireNonNull(connection.choices().founded());
         String bucket = founded.buckets().get(key.baseBucket()).name();
-        boolean isAnonymous = present == null && isAnonymous();
+        boolean isAnonymous = present == null && isAnonymous() && !founded.isPrivate(key.baseBucket());
         hadOtherRights |= (present == null && !isAnonymous) || !Objects.equals(rights, present);
         return present == null ? isAnonymous : present.allows(Access.READ, bucket, key.bytes());
     }
