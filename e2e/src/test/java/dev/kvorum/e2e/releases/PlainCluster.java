@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Release;
 import dev.kvorum.e2e.leader.RoamingClient;
+import dev.kvorum.testkit.Http;
 import dev.kvorum.testkit.NodeJvm;
 import dev.kvorum.testkit.NodeLauncher;
 import dev.kvorum.testkit.PatientHttp;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,7 +54,8 @@ final class PlainCluster implements AutoCloseable {
 
     void switchOnContinuousBackup() throws IOException {
         Path file = keys.resolve("backup.yaml");
-        Files.writeString(file, Files.readString(file) + "continuous: true\ncontinuousInterval: 1s\n");
+        String store = Files.readAllLines(file).getFirst();
+        Files.writeString(file, store + "\ncontinuous: true\ncontinuousInterval: 1s\n");
     }
 
     /** Starts all nodes on the volumes that they have. */
@@ -161,6 +164,21 @@ final class PlainCluster implements AutoCloseable {
                 "node",
                 "",
                 node -> node.at("/changeLog" + pointer).asText().equals(value));
+    }
+
+    /** Waits until the change log has a recovery point with all that was written so far. */
+    void awaitPoint() {
+        Instant now = Instant.now();
+        await("GET", "node", "", node -> {
+            JsonNode point = node.at("/changeLog/newestPoint");
+            return point.isTextual() && Instant.parse(point.asText()).isAfter(now);
+        });
+    }
+
+    /** The status with which an anonymous client's request for a missing key is answered. */
+    int anonymousStatus(String bucket) {
+        return Http.once("GET", url() + "/v1/buckets/" + bucket + "/keys/none", "")
+                .statusCode();
     }
 
     private JsonNode await(String method, String path, String body, Predicate<JsonNode> condition) {

@@ -20,16 +20,24 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Each release of {@code releases.txt} is built from the history, and three of its nodes store a {@link Sample}. They
  * are restarted between its two parts, so that it lies both in table files and in the write-ahead log, and then killed.
- * Today's programs must find every key, and no other, in their volumes, backups and exports.
+ * Today's programs must find every key, and no other, in their volumes, backups, change logs and exports.
  */
 @Needs(Ability.LAUNCHER)
 class ReleasedDataE2E {
 
     /** The feature level of each release, by the beginning of its commit. */
-    private static final Map<String, Integer> LEVELS =
-            Map.of("d0d75e27", 0, "ef8a1403", 5, "6ca56785", Sample.BACKUPS, "b7b1ba68", Sample.REDIS);
+    private static final Map<String, Integer> LEVELS = Map.of(
+            "d0d75e27",
+            0,
+            "ef8a1403",
+            5,
+            "6ca56785",
+            Sample.BACKUPS,
+            "b7b1ba68",
+            Sample.REDIS,
+            "b2011241",
+            Sample.CHANGE_LOG);
 
-    private static final int CHANGE_LOG_LEVEL = 22;
     private static final List<String> FORMATS = List.of("jsonl", "csv");
     private static final Path HOME =
             Path.of(System.getProperty("kvorum.home")).toAbsolutePath().normalize();
@@ -62,6 +70,10 @@ class ReleasedDataE2E {
             cluster.restartInTurn(release);
             sample.writeSecondPart(cluster);
             String backup = level >= Sample.BACKUPS ? cluster.backUp("incremental") : "";
+            if (level >= Sample.CHANGE_LOG) {
+                backup = logThirdPart(cluster, sample);
+                command(release, cluster, List.of("--redis"), "user", "create", "cart");
+            }
             cluster.kill();
 
             if (level >= Sample.BACKUPS) {
@@ -72,9 +84,29 @@ class ReleasedDataE2E {
             sample.assertHeldBy(cluster, "");
             assertThat(cluster.featureLevel()).isEqualTo(level);
             beginChangeLog(cluster);
+            if (level >= Sample.CHANGE_LOG) {
+                assertUsersRedisIsPrivate(cluster);
+            }
             cluster.restartInTurn(head);
             System.out.println(commit + ": the volumes have " + sample.assertHeldBy(cluster, "") + " keys");
         }
+    }
+
+    /** Returns how the name of the log's newest point begins. */
+    private static String logThirdPart(PlainCluster cluster, Sample sample) throws IOException {
+        beginChangeLog(cluster);
+        String base = cluster.backUp("base");
+        sample.writeThirdPart(cluster);
+        cluster.awaitPoint();
+        return base + "_";
+    }
+
+    /** Deleting the user raises the feature level. */
+    private void assertUsersRedisIsPrivate(PlainCluster cluster) {
+        assertThat(cluster.anonymousStatus("cart")).isEqualTo(401);
+        command(head, cluster, List.of(), "user", "delete", "cart");
+        assertThat(cluster.featureLevel()).isGreaterThan(Sample.CHANGE_LOG);
+        assertThat(cluster.anonymousStatus("cart")).isEqualTo(401);
     }
 
     private void export(Release release, PlainCluster cluster, Sample sample) {
@@ -89,8 +121,8 @@ class ReleasedDataE2E {
     private void restoreAndImport(String commit, String backup, Sample sample, Sample exported) throws IOException {
         try (PlainCluster cluster = cluster("restored", 1)) {
             cluster.start(head);
-            assertThat(cluster.bootstrapFromBackup(sample.bucketEntries("", "-jsonl", "-csv"), CHANGE_LOG_LEVEL))
-                    .isEqualTo(backup);
+            assertThat(cluster.bootstrapFromBackup(sample.bucketEntries("", "-jsonl", "-csv"), Sample.CHANGE_LOG))
+                    .matches(backup.endsWith("_") ? backup + ".+" : backup);
             System.out.println(commit + ": the backup has " + sample.assertHeldBy(cluster, "") + " keys");
             for (String format : FORMATS) {
                 for (String bucket : sample.bucketNames()) {
@@ -136,7 +168,7 @@ class ReleasedDataE2E {
     private static void beginChangeLog(PlainCluster cluster) throws IOException {
         cluster.switchOnContinuousBackup();
         cluster.awaitChangeLog("/state", "archiving");
-        assertThat(cluster.featureLevel()).isGreaterThanOrEqualTo(CHANGE_LOG_LEVEL);
+        assertThat(cluster.featureLevel()).isGreaterThanOrEqualTo(Sample.CHANGE_LOG);
     }
 
     private PlainCluster cluster(String name, int size) throws IOException {

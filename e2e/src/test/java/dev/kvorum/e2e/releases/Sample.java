@@ -10,7 +10,6 @@ import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -30,6 +29,9 @@ final class Sample {
 
     /** That of 0.3.0, which added Redis buckets, {@code crossSlot}, large strings and consumer groups. */
     static final int REDIS = 17;
+
+    /** That of 0.4.0, which added the sharded Redis, marks of {@code FLUSHDB}, renewals and the change log. */
+    static final int CHANGE_LOG = 22;
 
     private static final String FAR = "4102444800000";
     private static final String BYTES = "application/octet-stream ";
@@ -68,7 +70,8 @@ final class Sample {
             new Bucket("locks", BACKUPS, "leader", "'conflict': 'siblings'"),
             new Bucket("shop", BACKUPS, "leader", "'conflict': 'siblings', 'scripts': true, 'oneSlot': true"),
             new Bucket("single", REDIS, "leader", LARGE + "'oneSlot': true, 'redis': true"),
-            new Bucket("spread", REDIS, "leader", LARGE + "'crossSlot': true"));
+            new Bucket("spread", REDIS, "leader", LARGE + "'crossSlot': true"),
+            new Bucket("sharded", CHANGE_LOG, "leader", LARGE + "'crossSlot': true, 'redis': true"));
 
     private final int level;
     private final List<Bucket> buckets;
@@ -139,34 +142,47 @@ final class Sample {
         });
     }
 
+    /** Writes what only the change log and the last journals have: new expiries of large values, and a flush. */
+    void writeThirdPart(PlainCluster cluster) {
+        eachDatabase(cluster, writer -> {
+            writer.writeStrings(KEYS);
+            writer.renewLargeValues();
+        });
+        buckets.stream()
+                .filter(Bucket::isRedis)
+                .forEach(bucket -> write(cluster, bucket, ":7", writer -> {
+                    writer.writeCollections("flushed-", MANY);
+                    writer.flush();
+                    writer.writeCollections("kept-", 3);
+                }));
+    }
+
     /** Compares all keys of the buckets whose names have this suffix, and returns their number. */
     int assertHeldBy(PlainCluster cluster, String suffix) {
-        for (Bucket bucket : buckets) {
-            for (String number : bucket.databases()) {
-                SortedMap<String, Value> keys = Objects.requireNonNull(wanted.get(bucket.name + number));
-                try (RoamingClient client = cluster.client(bucket.name + suffix + number)) {
-                    client.untilAnswered(PlainCluster.PATIENCE, () -> {
-                        var contents = new Contents(client, cluster.featureLevel());
-                        SortedMap<String, Value> found = contents.keys();
-                        if (keys.containsKey(Contents.LIBRARIES)) {
-                            found.put(Contents.LIBRARIES, contents.libraries());
-                        }
-                        Contents.assertSame(bucket.name + suffix + number, found, keys);
-                    });
-                }
+        wanted.forEach((database, keys) -> {
+            String name = database.replaceFirst("^[^:]+", "$0" + suffix);
+            try (RoamingClient client = cluster.client(name)) {
+                client.untilAnswered(PlainCluster.PATIENCE, () -> {
+                    var contents = new Contents(client, cluster.featureLevel());
+                    SortedMap<String, Value> found = contents.keys();
+                    if (keys.containsKey(Contents.LIBRARIES)) {
+                        found.put(Contents.LIBRARIES, contents.libraries());
+                    }
+                    Contents.assertSame(name, found, keys);
+                });
             }
-        }
+        });
         return wanted.values().stream().mapToInt(Map::size).sum();
     }
 
     private void eachDatabase(PlainCluster cluster, Consumer<Writer> writes) {
-        for (Bucket bucket : buckets) {
-            for (String number : bucket.databases()) {
-                try (var http = new Http();
-                        RoamingClient client = cluster.client(bucket.name + number)) {
-                    writes.accept(new Writer(bucket, bucket.name + number, client, http, cluster.url()));
-                }
-            }
+        buckets.forEach(bucket -> bucket.databases().forEach(number -> write(cluster, bucket, number, writes)));
+    }
+
+    private void write(PlainCluster cluster, Bucket bucket, String number, Consumer<Writer> writes) {
+        try (var http = new Http();
+                RoamingClient client = cluster.client(bucket.name + number)) {
+            writes.accept(new Writer(bucket, bucket.name + number, client, http, cluster.url()));
         }
     }
 
@@ -261,6 +277,20 @@ final class Sample {
             keys.put("stream", new Value("stream", Contents.NEVER, parts));
             client.call("FUNCTION", "LOAD", "REPLACE", LIBRARY);
             keys.put(Contents.LIBRARIES, new Value("libraries", Contents.NEVER, List.of(LIBRARY)));
+        }
+
+        void renewLargeValues() {
+            for (String key : List.of(bytes(40), "large-string")) {
+                keys.computeIfPresent(key, (_, value) -> {
+                    client.call("PEXPIREAT", key, FAR);
+                    return new Value("string", FAR, value.parts());
+                });
+            }
+        }
+
+        void flush() {
+            client.call("FLUSHDB");
+            keys.clear();
         }
 
         void delete(String key) {
