@@ -332,6 +332,15 @@ paths:
       responses:
         '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Decided'}}}}
         default: {$ref: '#/components/responses/Error'}
+  /admin/v1/buckets/{name}/empty:
+    get:
+      operationId: isBucketEmpty
+      summary: Tell whether the whole cluster has no key in a bucket
+      x-role: View
+      parameters: [{$ref: '#/components/parameters/Name'}]
+      responses:
+        '200': {description: OK, content: {application/json: {schema: {$ref: '#/components/schemas/Emptiness'}}}}
+        default: {$ref: '#/components/responses/Error'}
   /admin/v1/users:
     get:
       operationId: listUsers
@@ -630,6 +639,7 @@ components:
           description: >-
             Each bucket's `name`, with `keys` and `bytes` if this node holds some of it and has sampled it. A bucket
             with `oneSlot` also has the id of its `leader`.
+    Emptiness: {type: object, properties: {empty: {type: boolean}}}
     Members:
       type: object
       properties:
@@ -777,6 +787,7 @@ components:
         percent: {type: integer, format: int64}
         loadedAtMs: {type: integer, format: int64}
         origin: {$ref: '#/components/schemas/Origin'}
+        buckets: {type: array, items: {$ref: '#/components/schemas/Bucket'}}
         cause: {$ref: '#/components/schemas/Cause'}
     Cause: {type: [object, 'null'], properties: {code: {type: string}, message: {type: string}}}
     CloseOrder:

@@ -122,6 +122,7 @@ final class NodeDocuments {
                 .field("name", status.name())
                 .field("phase", status.phase().name().toLowerCase(Locale.ROOT));
         BootstrapJson.origin(status.origin(), json);
+        RingJson.buckets(status.buckets(), json.name("buckets"));
         json.field("percent", status.percent()).field("loadedAtMs", status.loadedAtMs());
         BackupFailure cause = status.cause();
         if (cause != null) {

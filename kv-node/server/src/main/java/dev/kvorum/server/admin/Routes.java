@@ -51,6 +51,7 @@ final class Routes {
             route(POST, "/admin/v1/nodes/{id}/retire", FULL, Route::member, to -> to.ring()::retire),
             route(POST, "/admin/v1/operator/sessions", FULL, to -> to.authority()::openSession),
             route(POST, "/admin/v1/buckets", FULL, to -> to.authority()::declareBucket),
+            route(GET, "/admin/v1/buckets/{name}/empty", VIEW, Route::text, to -> to.status()::isEmpty),
             route(PUT, "/admin/v1/buckets/{name}", FULL, Route::text, to -> to.authority()::alterBucket),
             route(DELETE, "/admin/v1/buckets/{name}", FULL, Route::text, to -> to.authority()::deleteBucket),
             route(POST, "/admin/v1/shards/{number}/accept-loss", FULL, Route::shard, to -> to.authority()::acceptLoss),

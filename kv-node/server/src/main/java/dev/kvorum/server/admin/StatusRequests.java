@@ -53,6 +53,14 @@ record StatusRequests(NodeView view, NodeDocuments documents, StatsDocument stat
                 .onFailure(guard::fail);
     }
 
+    void isEmpty(HttpServerRequest request, String name) {
+        CurrentRing.Bucket bucket = founded(view).bucket(name);
+        if (bucket == null) {
+            throw new Refused(Problem.of(404, ErrorCode.BUCKET_UNKNOWN.word(), "the cluster has no such bucket"));
+        }
+        new EmptinessCheck(request, view.clusterKeys()).answer(bucket);
+    }
+
     void settings(HttpServerRequest request) {
         Answers.json(request, documents.settings());
     }

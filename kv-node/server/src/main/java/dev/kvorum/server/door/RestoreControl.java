@@ -3,6 +3,8 @@ package dev.kvorum.server.door;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.restore.BackupChoice;
 import dev.kvorum.core.ring.Bootstrap;
+import dev.kvorum.core.ring.BucketSettings;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public interface RestoreControl {
     /**
      * The state of the last work that was asked for.
      *
+     * @param buckets those of the backup that was found, or of the document that is loaded
      * @param percent of this node's shards that are loaded
      * @param loadedAtMs by this node's wall clock; 0 before
      * @param cause why the last attempt failed; null once the work has gone on
@@ -41,14 +44,15 @@ public interface RestoreControl {
             String name,
             Phase phase,
             Bootstrap.@Nullable Origin origin,
+            List<BucketSettings> buckets,
             int percent,
             long loadedAtMs,
             @Nullable BackupFailure cause) {
 
-        public static final Status IDLE = new Status("", Phase.IDLE, null, 0, 0, null);
+        public static final Status IDLE = new Status("", Phase.IDLE, null, List.of(), 0, 0, null);
 
         public Status failed(BackupFailure why) {
-            return new Status(name, phase, origin, percent, loadedAtMs, why);
+            return new Status(name, phase, origin, buckets, percent, loadedAtMs, why);
         }
     }
 }

@@ -4,6 +4,7 @@ import dev.kvorum.backup.Archive;
 import dev.kvorum.backup.Pacing;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.catalogue.Manifest;
 import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.restore.BackupChoice;
@@ -92,27 +93,28 @@ public final class Loader implements RestoreControl {
 
     @Override
     public void search(String name, BackupChoice choice) {
-        begin(new Work(choice, new Status(name, Phase.SEARCHING, null, 0, 0, null)), work -> {
+        begin(new Work(choice, new Status(name, Phase.SEARCHING, null, List.of(), 0, 0, null)), work -> {
             try (Archive archive = open()) {
-                Bootstrap.Origin found = choice.in(archive.listing(), archive.clusterName())
-                        .map(source -> originOf(source, archive, _ -> isWanted(work)))
-                        .orElse(null);
-                return new Status(name, found == null ? Phase.NONE : Phase.FOUND, found, 0, 0, null);
+                return choice.in(archive.listing(), archive.clusterName())
+                        .map(source -> found(name, source, archive, _ -> isWanted(work)))
+                        .orElseGet(() -> new Status(name, Phase.NONE, null, List.of(), 0, 0, null));
             }
         });
     }
 
-    private static Bootstrap.Origin originOf(RestoreSource source, Archive archive, Pacing pacing) {
+    private static Status found(String name, RestoreSource source, Archive archive, Pacing pacing) {
         PointRef point = source.point();
-        return point == null
-                ? Share.originOf(archive.manifest(source.backup()))
-                : Share.originOf(archive.point(source.backup(), point, pacing).manifest(), point);
+        Manifest manifest = point == null
+                ? archive.manifest(source.backup())
+                : archive.point(source.backup(), point, pacing).manifest();
+        return new Status(name, Phase.FOUND, Share.originOf(manifest, point), manifest.buckets(), 0, 0, null);
     }
 
     @Override
     public void load(String name, Bootstrap document) {
         Bootstrap.Origin origin = Objects.requireNonNull(document.origin()).at(0);
-        IntFunction<Status> loading = percent -> new Status(name, Phase.LOADING, origin, percent, 0, null);
+        IntFunction<Status> loading =
+                percent -> new Status(name, Phase.LOADING, origin, document.buckets(), percent, 0, null);
         begin(new Work(document.from(origin), loading.apply(0)), work -> {
             var share = new Share(document, storage.identity().nodeId());
             if (!loaded.isComplete(share)) {
@@ -124,7 +126,7 @@ public final class Loader implements RestoreControl {
                 }
             }
             LOG.info("this node has loaded its shards of the backup {}", share.source());
-            return new Status(name, Phase.LOADED, origin, 100, Clock.wallMs(), null);
+            return new Status(name, Phase.LOADED, origin, document.buckets(), 100, Clock.wallMs(), null);
         });
     }
 

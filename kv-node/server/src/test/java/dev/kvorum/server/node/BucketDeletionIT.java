@@ -43,7 +43,9 @@ class BucketDeletionIT extends OnRealNodes {
         nodes.foundAll();
         nodes.awaitLinked();
         nodes.awaitFirstHomes();
+        assertThat(emptiness("default", "queue", "shop")).containsOnly(true);
         fill();
+        assertThat(emptiness("default", "queue", "shop")).containsOnly(false);
         nodes.awaitFeature(Feature.BUCKET_DELETION);
         nodes.stop(2);
         assertThat(ask(0, "SELECT 1;SET {a}hinted v")).containsOnly("+OK");
@@ -69,8 +71,14 @@ class BucketDeletionIT extends OnRealNodes {
         }
         nodes.awaitLinked();
         assertThat(ask(2, "GET {a}0;SELECT 1;GET {a}0;GET {a}hinted")).containsExactly("$4 kept", "+OK", "$-1", "$-1");
+        assertThat(emptiness("default", "shop")).containsExactly(false, true);
         assertThat(admin.column(2, "node", "buckets", "name")).containsExactly("default", "shop");
         assertThat(nodes.http(2, "GET", "queue/keys/list").body()).contains("bucket_unknown");
+    }
+
+    private Stream<Boolean> emptiness(String... buckets) {
+        return Stream.of(buckets)
+                .map(name -> admin.get(0, "buckets/" + name + "/empty").getBoolean("empty"));
     }
 
     /** One slot has more keys than a page of the purge, and the list has pages under hidden keys. */
