@@ -99,7 +99,7 @@ final class CommandsIT {
 
     @Test
     void aUserIsRotatedAndDeletedOnlyOnceTheOperatorHasDoneIt() throws Exception {
-        kube.has("kvusers_app", "{'spec':{'cluster':'demo'}}");
+        kube.has("kvusers_app", "{'spec':{'cluster':'demo'},'status':{'binding':{'name':'app-kvuser'}}}");
         kube.willHave("secrets_app-kvuser", "{'data':{'password':'bmV3'}}");
         assertThat(kube.run("user rotate app").out()).contains("has a new password");
 
@@ -109,6 +109,10 @@ final class CommandsIT {
         assertThat(deleting).isNotDone();
         kube.answers.put("GET /admin/v1/users", "200 {'users':[]}");
         assertThat(deleting.get().code()).isZero();
+        assertThat(kube.written().toString()).contains("secrets/app-kvuser");
+
+        kube.has("kvusers_demo-app", "{'spec':{'cluster':'demo'}}");
+        assertThat(kube.run("user delete demo-app").err()).contains("would create demo-app again");
     }
 
     @Test

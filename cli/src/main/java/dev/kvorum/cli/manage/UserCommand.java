@@ -178,7 +178,21 @@ public final class UserCommand extends Subcommand {
     void delete(@Parameters(paramLabel = "NAME") String name) {
         if (connection().resources().isPresent()) {
             JsonNode user = kvUser(name);
+            if (name.equals(resources().name() + "-app")
+                    && resources().cluster().at("/spec/security/anonymous").isMissingNode()) {
+                throw new FailedException("the operator would create " + name
+                        + " again; first set spec.security.anonymous in the KVCluster, or rotate the password");
+            }
             resources().delete(Kind.KVUSERS, name);
+            // A later KVUser of this name would get the password that is left in the Secret.
+            String secret = user.at("/status/binding/name").asText();
+            if (!secret.isEmpty()
+                    && resources()
+                            .get(Kind.SECRETS, secret)
+                            .filter(UserCommand::hasNoOwner)
+                            .isPresent()) {
+                resources().delete(Kind.SECRETS, secret);
+            }
             awaitOperator("the nodes still accept " + name, () -> known(name).isEmpty());
             terminal().show(user, _ -> "The KVUser " + name + " is deleted, and its access is revoked.");
         } else {
@@ -188,6 +202,10 @@ public final class UserCommand extends Subcommand {
                     .json();
             terminal().show(user, _ -> "The user " + name + " is deleted.");
         }
+    }
+
+    private static boolean hasNoOwner(JsonNode object) {
+        return object.at("/metadata/ownerReferences").isEmpty();
     }
 
     private JsonNode kvUser(String name) {

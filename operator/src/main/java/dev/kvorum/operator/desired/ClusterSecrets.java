@@ -53,6 +53,11 @@ public final class ClusterSecrets {
         var labels = new TreeMap<String, @Nullable String>();
         labels.put(ClusterRef.INSTANCE, null);
         patch.getMetadata().setLabels(labels);
+        return withoutOwner(patch);
+    }
+
+    /** Lets the patch also remove the owners of its Secret. */
+    public static Secret withoutOwner(Secret patch) {
         // Fabric8 leaves the field itself out when it is empty.
         patch.getMetadata().setAdditionalProperty("ownerReferences", List.of());
         return patch;

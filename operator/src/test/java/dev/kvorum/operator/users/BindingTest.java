@@ -113,6 +113,33 @@ class BindingTest {
                 .isTrue();
     }
 
+    @Test
+    void aPasswordOutlivesItsKVUserIfTheVolumesOutliveTheCluster() {
+        ground.apply(APP, "");
+        String password = ground.password(APP);
+        ground.keepsVolumes = true;
+        ground.settle();
+        assertThat(ground.bindingSecret(APP).getMetadata().getOwnerReferences()).isEmpty();
+
+        ground.users.clear();
+        ground.settle();
+        assertThat(ground.nodesAdmitting(password)).isZero();
+
+        ground.apply(APP, "");
+        assertThat(ground.password(APP)).isEqualTo(password);
+        assertThat(ground.nodesAdmitting(password)).isEqualTo(3);
+    }
+
+    @Test
+    void aRedisOfItsOwnDoesNotReplaceTheBucketOfAUser() {
+        ground.apply(APP, "");
+        ground.askWithoutDefault(APP, "redis: true");
+        ground.settle();
+
+        assertThat(ground.ready(APP).reason()).isEqualTo("KeysElsewhere");
+        assertThat(ground.stored("app").defaultBucket()).isEqualTo("shop");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {GOOD, GOOD + "\n", GOOD + "\r\n", "\uFEFF" + GOOD + "\r\n\r\n"})
     void whatEditorsAddIsNoPartOfAPassword(String text) {

@@ -84,7 +84,7 @@ class OwnRedisTest {
     @Test
     void rightsOnTheClustersRedisMakeItTheDefault() {
         apply("data/app", "rights: [{bucket: redis, allow: [read]}]");
-        assertThat(ground.ready("data/app").message()).contains("no bucket redis; set spec.shardedRedis");
+        assertThat(ground.ready("data/app").message()).contains("no bucket redis; name one that");
 
         ground.buckets.add("redis");
         ground.settle();

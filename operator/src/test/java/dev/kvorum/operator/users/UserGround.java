@@ -58,6 +58,7 @@ final class UserGround implements UserApi, UserAdmin {
     BiConsumer<String, Runnable> network = (_, write) -> write.run();
 
     boolean isPaused;
+    boolean keepsVolumes;
     boolean isOld;
     int reads;
 
@@ -139,6 +140,7 @@ final class UserGround implements UserApi, UserAdmin {
                 new ClusterRef("data", "demo", "uid"),
                 "id",
                 isPaused,
+                keepsVolumes,
                 grants,
                 buckets,
                 live,

@@ -1,7 +1,5 @@
 package dev.kvorum.operator.users.plan;
 
-import static dev.kvorum.crds.spec.Bucket.CLUSTER_REDIS;
-
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.user.KVUserSpec;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
@@ -103,8 +101,8 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
     }
 
     /**
-     * Why the user does not move into or out of its sharded Redis. Unlike a changed {@code defaultBucket}, a switch
-     * between the two flags does not look like a move to other keys. The CRD cannot refuse it, because the KVUser may
+     * Why the user does not move into or out of its own Redis. Unlike a changed {@code defaultBucket}, a changed
+     * flag does not look like a move to other keys. The CRD cannot refuse it, because the KVUser may
      * have been deleted and created again.
      */
     private Optional<Verdict> hiddenKeys(KVUser user) {
@@ -113,19 +111,28 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
         boolean hasSingle = cluster.buckets().contains(UserRedis.nameFor(name(user)));
         Optional<UserReport> present = stored(user).filter(_ -> !isInherited(user));
         if (OwnRedis.isShardedDefault(user)) {
-            boolean isElsewhere = present.map(held ->
-                            held.rights().stream().map(KVUserSpec.Right::bucket).noneMatch(sharded::equals))
-                    .orElse(hasSingle && !hasSharded);
+            boolean isElsewhere = present.map(held -> !mayUse(held, sharded)).orElse(hasSingle && !hasSharded);
             return Optional.of(UserReason.KEYS_ELSEWHERE.because("spec.shardedRedis would hide the user's present"
                             + " keys; set its former redis or defaultBucket beside it, copy the keys, and then remove"
                             + " that field"))
                     .filter(_ -> isElsewhere);
+        }
+        String single = UserRedis.nameFor(name(user));
+        if (user.getSpec().redis()
+                && !hasSharded
+                && present.filter(held -> !mayUse(held, single)).isPresent()) {
+            return Optional.of(UserReason.KEYS_ELSEWHERE.because("spec.redis would hide the user's present keys; set"
+                    + " its former defaultBucket again. To begin with an empty Redis, create another KVUser"));
         }
         boolean isInSharded = present.map(held -> hasMark(held, SHARDED_MARK))
                 .orElse(user.getSpec().redis() && hasSharded && !hasSingle);
         return Optional.of(UserReason.KEYS_ELSEWHERE.because("the spec would hide the user's keys in its sharded Redis "
                         + sharded + "; set shardedRedis: true without redis, or name another defaultBucket"))
                 .filter(_ -> isInSharded && user.getSpec().defaultBucket() == null);
+    }
+
+    private static boolean mayUse(UserReport held, String bucket) {
+        return held.rights().stream().map(KVUserSpec.Right::bucket).anyMatch(bucket::equals);
     }
 
     /** The user to store. The password of a deleted KVUser of the same name gets no overlap. */
@@ -167,9 +174,8 @@ public record Admission(ClusterSeen cluster, NodeUsers nodes) {
         // While no node answers, no bucket is known.
         return cluster.buckets().isEmpty() || cluster.buckets().contains(bucket)
                 ? Optional.empty()
-                : Optional.of(UserReason.BUCKET_MISSING.because("the cluster has no bucket " + bucket + "; "
-                        + (bucket.equals(CLUSTER_REDIS) ? "set spec.shardedRedis, or " : "")
-                        + "add it to spec.buckets of the KVCluster"));
+                : Optional.of(UserReason.BUCKET_MISSING.because("the cluster has no bucket " + bucket
+                        + "; name one that `kvorum bucket list` shows, or add it to spec.buckets of the KVCluster"));
     }
 
     private static Verdict notGranted(KVUser user, String bucket) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 
 /**
  * The Secret {@code <name>-kvuser}, in the layout of servicebinding.io. It is also the only place where a generated
- * password is kept.
+ * password is kept. So it has no owner if the volumes outlive the KVCluster: their applications still have it.
  */
 public final class BindingSecret {
 
@@ -40,7 +40,7 @@ public final class BindingSecret {
         return user.getMetadata().getName() + "-kvuser";
     }
 
-    /** A Secret with the labels but without an owner comes from a backup, or from a deletion that kept it. */
+    /** A Secret with the labels but without an owner belongs to any KVUser of that name. */
     static boolean belongsTo(KVUser user, Secret secret) {
         List<OwnerReference> owners = secret.getMetadata().getOwnerReferences();
         return owners.isEmpty()
@@ -64,7 +64,8 @@ public final class BindingSecret {
                 .map(this::content)
                 .flatMap(content -> seen.binding()
                         .filter(live -> !live.getData().equals(content)
-                                || live.getMetadata().getOwnerReferences().isEmpty())
+                                || live.getMetadata().getOwnerReferences().isEmpty()
+                                        != admission.cluster().keepsVolumes())
                         .map(live -> new UserStep.PatchBinding(owned(ClusterSecrets.patch(live, content)))));
     }
 
@@ -87,6 +88,10 @@ public final class BindingSecret {
 
     private Secret owned(Secret secret) {
         KVUser user = seen.user();
+        secret.getMetadata().setLabels(labels(user));
+        if (admission.cluster().keepsVolumes()) {
+            return ClusterSecrets.withoutOwner(secret);
+        }
         OwnerReference owner = new OwnerReferenceBuilder()
                 .withApiVersion(user.getApiVersion())
                 .withKind(user.getKind())
@@ -95,7 +100,6 @@ public final class BindingSecret {
                 .withController(true)
                 .withBlockOwnerDeletion(false)
                 .build();
-        secret.getMetadata().setLabels(labels(user));
         secret.getMetadata().setOwnerReferences(List.of(owner));
         return secret;
     }

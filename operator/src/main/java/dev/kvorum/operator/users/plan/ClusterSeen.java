@@ -1,6 +1,7 @@
 package dev.kvorum.operator.users.plan;
 
 import dev.kvorum.crds.spec.Security;
+import dev.kvorum.crds.spec.Storage;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.ClusterSecrets;
 import dev.kvorum.operator.node.BootstrapDocument;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
  * What the last pass over a KVCluster has observed, as far as it concerns users. It stays equal while that does.
  *
  * @param clusterId empty before the founding, and if the volumes hold data of several clusters
+ * @param keepsVolumes whether the volumes outlive the KVCluster
  * @param buckets those that the nodes report
  * @param live the admin doors of the nodes that may serve clients, by pod
  * @param leader the pod whose node leads the authority
@@ -32,6 +34,7 @@ public record ClusterSeen(
         ClusterRef ref,
         String clusterId,
         boolean isPaused,
+        boolean keepsVolumes,
         List<Security.UserNamespace> grants,
         Set<String> buckets,
         SortedMap<String, Door> live,
@@ -44,6 +47,7 @@ public record ClusterSeen(
                 seen.cluster(),
                 clusterId,
                 seen.spec().paused(),
+                seen.spec().storage().whenDeleted() == Storage.Policy.RETAIN,
                 Security.of(seen.spec()).userNamespaces(),
                 seen.reports()
                         .flatMap(report -> report.buckets().stream())
@@ -57,7 +61,7 @@ public record ClusterSeen(
     /** With a bucket that has just been created, and that the nodes have yet to report. */
     public ClusterSeen with(String bucket) {
         Set<String> all = Stream.concat(buckets.stream(), Stream.of(bucket)).collect(Collectors.toSet());
-        return new ClusterSeen(ref, clusterId, isPaused, grants, all, live, leader, tls);
+        return new ClusterSeen(ref, clusterId, isPaused, keepsVolumes, grants, all, live, leader, tls);
     }
 
     /** A node that the operator cannot reach may still serve clients. So it counts while another sees it alive. */
