@@ -25,5 +25,3 @@ spec:
       p99Milliseconds: 50
     scaleUp: {stabilizationSeconds: 60}
     scaleDown: {stabilizationSeconds: 3600, maxPercent: 34}
-  buckets:
-  - name: default

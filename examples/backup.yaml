@@ -1,17 +1,6 @@
 # A cluster that is backed up every hour, has a recovery point every 5 s, and checks every Sunday that it restores. If
 # the cluster and its nodes' volumes are deleted, applying this file again brings the data back, up to the newest
-# point. See docs/operating/backup.md.
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: backups
-spec:
-  # Hosts in every zone must be able to mount this volume. If those of the default StorageClass belong to one zone,
-  # set storageClassName to a class of shared file systems, such as NFS.
-  accessModes: [ReadWriteMany]
-  resources:
-    requests: {storage: 20Gi}
----
+# point. Apply backups-pvc.yaml first. See docs/operating/backup.md.
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster
 metadata:

@@ -15,8 +15,6 @@ spec:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 1Gi}
   autoscaling: {mode: "Off", wholeRounds: true}
-  buckets:
-  - name: default
 ---
 apiVersion: autoscaling/v2
 kind: HorizontalPodAutoscaler

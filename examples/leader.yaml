@@ -11,6 +11,7 @@ spec:
   - name: zone-a
   - name: zone-b
   - name: zone-c
+  security: {tls: Optional, anonymous: true} # for a trial; without this line, a new cluster requires TLS and a password
   replication: {factor: 3, read: quorum, write: quorum, durability: fsync}
   storage: {size: 1Gi}
   resources:

@@ -1,5 +1,5 @@
 # Three small nodes on one host, for kind, k3s and minikube: the zones are logical, and need no host labels. The
-# cluster survives the loss of one node, but not of the host.
+# cluster survives the loss of one node, but not of the host. Applications connect with the Secret demo-app-kvuser.
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster
 metadata:
@@ -18,5 +18,3 @@ spec:
     requests: {cpu: 50m, memory: 384Mi}
     limits: {memory: 768Mi}
   autoscaling: {mode: "Off"}
-  buckets:
-  - name: default

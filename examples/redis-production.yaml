@@ -1,17 +1,6 @@
 # A Redis with TLS, authentication and continuous backup. Give the application the key uri of the Secret app-kvuser, and
 # let it trust ca.crt from the same Secret. See docs/redis.md and docs/operating/backup.md.
-# Without a volume that all zones can mount, or S3, two pods stay Pending. In that case, start with redis-tls.yaml.
-apiVersion: v1
-kind: PersistentVolumeClaim
-metadata:
-  name: backups
-  namespace: default
-spec:
-  # Hosts in every zone must be able to mount this volume, so it may need a storageClassName such as that of NFS.
-  accessModes: [ReadWriteMany]
-  resources:
-    requests: {storage: 50Gi}
----
+# Apply backups-pvc.yaml first, or use S3. If you have neither, start with redis-tls.yaml.
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster
 metadata:
@@ -39,6 +28,7 @@ spec:
     continuous: {} # a recovery point every 5 s
     rehearse: "0 4 * * 0"
     keep: 14d
+  restore: {backup: latest, ifNone: Empty} # after a disaster, this manifest brings the data back
 ---
 apiVersion: kvorum.dev/v1alpha1
 kind: KVUser

@@ -1,4 +1,4 @@
-# Sixteen separate buckets that spread over 3, 6 or 9 nodes, one for each database. Point applications at port 6380.
+# Sixteen separate buckets that spread over 3, 6 or 9 nodes, one for each database. Applications use demo-app-kvuser.
 # For a new cluster, use sharded.yaml: its databases share channels and scripts, and FLUSHALL and MOVE work as in Redis.
 apiVersion: kvorum.dev/v1alpha1
 kind: KVCluster

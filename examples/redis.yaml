@@ -13,6 +13,7 @@ spec:
   - name: zone-a
   - name: zone-b
   - name: zone-c
+  security: {tls: Optional, anonymous: true} # for a trial; without this line, a new cluster requires TLS and a password
   storage: {size: 1Gi} # enough to try it; raise it before the cluster is created for real data
   resources:
     requests: {cpu: 100m, memory: 512Mi}

@@ -90,8 +90,11 @@ metadata:
     app.kubernetes.io/part-of: kvorum
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers, kvrestores]
+  resources: [kvclusters, kvrestores]
   verbs: [list, watch]
+- apiGroups: [kvorum.dev]
+  resources: [kvusers]
+  verbs: [list, watch, create]
 - apiGroups: [kvorum.dev]
   resources: [kvbackups]
   verbs: [list, watch, create, delete]

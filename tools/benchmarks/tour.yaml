@@ -17,6 +17,8 @@ spec:
   - name: zone-a
   - name: zone-b
   - name: zone-c
+  security: {tls: Optional, anonymous: true}
+  buckets: [{name: default}]
   storage: {size: 1Gi, whenDeleted: Delete, whenScaled: Delete}
   resources:
     requests: {cpu: 100m, memory: 512Mi}

@@ -4,8 +4,11 @@ An apply that makes an object needs create beside patch.
 */}}
 {{- define "kvorum.rules" -}}
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers, kvrestores]
+  resources: [kvclusters, kvrestores]
   verbs: [list, watch]
+- apiGroups: [kvorum.dev]
+  resources: [kvusers]
+  verbs: [list, watch, create]
 - apiGroups: [kvorum.dev]
   resources: [kvbackups]
   verbs: [list, watch, create, delete]

@@ -178,7 +178,7 @@ spec:
                 \ it or spec.defaultBucket"
               rule: "!has(self.redis) || !self.redis || !has(self.defaultBucket)"
             - fieldPath: ".defaultBucket"
-              message: "spec has no default bucket; set defaultBucket, such as redis\
+              message: "spec has no default bucket; set defaultBucket, such as default\
                 \ for the cluster's Redis, or set shardedRedis: true for a Redis of\
                 \ its own"
               rule: "has(self.defaultBucket) || (has(self.redis) && self.redis) ||\

@@ -15,6 +15,7 @@ spec:
   replicas: 3
   shards: 32
   zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
+  security: {tls: Optional, anonymous: true}
   storage: {size: 1Gi, whenDeleted: Delete}
   resources:
     requests: {cpu: 100m, memory: 512Mi}

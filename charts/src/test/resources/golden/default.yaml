@@ -101,8 +101,11 @@ metadata:
     helm.sh/chart: kvorum-operator-0.5.0
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvusers, kvrestores]
+  resources: [kvclusters, kvrestores]
   verbs: [list, watch]
+- apiGroups: [kvorum.dev]
+  resources: [kvusers]
+  verbs: [list, watch, create]
 - apiGroups: [kvorum.dev]
   resources: [kvbackups]
   verbs: [list, watch, create, delete]

@@ -38,6 +38,10 @@ spec:
       name: "Version"
       priority: 0
       type: "string"
+    - jsonPath: ".status.conditions[?(@.type==\"Secure\")].status"
+      name: "Secure"
+      priority: 1
+      type: "string"
     - jsonPath: ".status.backup.continuous.newestPoint"
       name: "Recovery-Point"
       priority: 1
@@ -327,13 +331,11 @@ spec:
                 - "store"
                 type: "object"
               buckets:
-                default:
-                - name: "default"
-                  mode: "quorum"
-                  conflict: "siblings"
-                  sloppy: false
+                default: []
                 description: "Named key spaces, each with its own consistency settings.\
-                  \ One must be named default."
+                  \ The bucket default always exists. Unless it is listed, a new cluster\
+                  \ makes it a sharded Redis, or a quorum bucket if the spec has redis,\
+                  \ shardedRedis or database numbers."
                 items:
                   properties:
                     conflict:
@@ -536,7 +538,6 @@ spec:
                       \ ' + self.name + '; add maxBytes'"
                     rule: "!has(self.evictionPolicy) || has(self.maxBytes)"
                 maxItems: 30
-                minItems: 1
                 type: "array"
                 x-kubernetes-list-type: "map"
                 x-kubernetes-list-map-keys:
@@ -651,8 +652,8 @@ spec:
                     \ 'httpPort', 'respPort', 'peerPort', 'membershipPort', 'adminPort',\
                     \ 'endpointPort', 'adminTokenFile'].exists(k, k in self)"
               external:
-                description: "A Service for clients outside Kubernetes. Requires security.tls:\
-                  \ Required and security.anonymous: false."
+                description: "A Service for clients outside Kubernetes. The cluster\
+                  \ must require TLS and authentication."
                 properties:
                   annotations:
                     additionalProperties:
@@ -1701,12 +1702,14 @@ spec:
                     type: "integer"
                 type: "object"
               security:
-                description: "TLS and authentication for clients. If unset, TLS is\
-                  \ optional and anonymous access is allowed."
+                description: "TLS and authentication for clients. A new cluster requires\
+                  \ both by default."
                 properties:
                   anonymous:
-                    description: "Whether clients without credentials may read and\
-                      \ write everything."
+                    description: "Whether clients without credentials may use all\
+                      \ buckets but those of KVUsers. If unset, an existing cluster\
+                      \ stays as it is, and a new one refuses them and gets the KVUser\
+                      \ `CLUSTER-app`."
                     type: "boolean"
                   certificateSecret:
                     description: "Secret with the server's tls.crt, tls.key and optional\
@@ -1726,7 +1729,8 @@ spec:
                     type: "string"
                   tls:
                     description: "Required rejects plaintext clients. Optional accepts\
-                      \ both TLS and plaintext on the same port."
+                      \ both TLS and plaintext on the same port. If unset, a new cluster\
+                      \ requires TLS, and an existing one stays as it is."
                     enum:
                     - "Optional"
                     - "Required"
@@ -1763,9 +1767,6 @@ spec:
                         rule: "has(self.buckets) || (has(self.redis) && self.redis)"
                     maxItems: 256
                     type: "array"
-                required:
-                - "anonymous"
-                - "tls"
                 type: "object"
               service:
                 default:
@@ -1874,7 +1875,7 @@ spec:
                     \ of type ClusterIP has none; remove it, or change the type"
                   rule: "!has(self.externalTrafficPolicy) || self.type != 'ClusterIP'"
               shardedRedis:
-                description: "Gives the cluster a Redis that spreads over all nodes:\
+                description: "Declares a sharded Redis beside the bucket default:\
                   \ the bucket redis, with 16 databases, which anonymous Redis clients\
                   \ use. An entry {name: redis, redis: true, crossSlot: true} in buckets\
                   \ can add maxBytes or pipelineOrder. It cannot replace an existing\
@@ -2245,10 +2246,6 @@ spec:
               rule: "!has(self.shardedRedis) || !self.shardedRedis || self.buckets.all(b,\
                 \ b.name == 'redis' || !has(b.database))"
             - fieldPath: ".buckets"
-              message: "spec.buckets has no bucket named default, which RESP and /api/v1\
-                \ use; add {name: default}"
-              rule: "self.buckets.exists(b, b.name == 'default')"
-            - fieldPath: ".buckets"
               messageExpression: "'spec.buckets asks one bucket to read more replicas\
                 \ than spec.replication.factor ' + (self.replication.factor < 0 ?\
                 \ 'less than 0' : self.replication.factor > 9 ? 'more than 9' : '0123456789'.substring(self.replication.factor\
@@ -2322,8 +2319,9 @@ spec:
             - fieldPath: ".external"
               message: "spec.external requires TLS and authentication; set spec.security.tls\
                 \ to Required and spec.security.anonymous to false, or remove spec.external"
-              rule: "!has(self.external) || (has(self.security) && self.security.tls\
-                \ == 'Required' && !self.security.anonymous)"
+              rule: "!has(self.external) || !has(self.security) || ((!has(self.security.tls)\
+                \ || self.security.tls != 'Optional') && (!has(self.security.anonymous)\
+                \ || !self.security.anonymous))"
             - fieldPath: ".restore"
               message: "spec.restore has no store; set spec.restore.store or spec.backup.store"
               rule: "!has(self.restore) || has(self.restore.store) || has(self.backup)"

@@ -80,6 +80,7 @@ import org.jspecify.annotations.NullUnmarked;
         message = "spec.shardedRedis would hide the keys of the buckets that have a database number; first add"
                 + " {name: redis, redis: true, crossSlot: true} to your former spec.buckets, and copy the keys")
 @AdditionalPrinterColumn(name = "Ready", jsonPath = ".status.conditions[?(@.type==\"Ready\")].status")
+@AdditionalPrinterColumn(name = "Secure", jsonPath = ".status.conditions[?(@.type==\"Secure\")].status", priority = 1)
 @AdditionalPrinterColumn(name = "Nodes", jsonPath = ".status.nodes")
 @AdditionalPrinterColumn(name = "Zones", jsonPath = ".status.zones", type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(name = "Epoch", jsonPath = ".status.ring.epoch", type = AdditionalPrinterColumn.Type.INTEGER)

@@ -38,7 +38,7 @@ final class CrdYaml {
     static final String AFFINITY = "pod.affinity";
 
     private static final List<String> COLUMNS =
-            List.of("Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Recovery-Point", "Age");
+            List.of("Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Secure", "Recovery-Point", "Age");
 
     private CrdYaml() {}
 

@@ -35,37 +35,25 @@ class ExamplesTest {
     }
 
     @Test
-    void theUserOfTheReadmeGetsTheScriptsAndTransactionsThatItAdvertises() throws IOException {
+    void theManifestOfTheReadmeRequestsCpuAndLeavesSecurityAndBucketsToTheirDefaults() throws IOException {
         String manifest = Files.readString(Path.of("../README.md"))
                 .split("```yaml\n", 2)[1]
                 .split("```", 2)[0];
         assertValid(manifest);
-        String[] documents = manifest.split("(?m)^---\n", -1);
-        String bucket = Serialization.unmarshal(documents[1], JsonNode.class)
-                .at("/spec/defaultBucket")
-                .asText();
+        KVClusterSpec spec = Serialization.unmarshal(manifest, KVCluster.class).getSpec();
 
-        assertThat(Serialization.unmarshal(documents[0], KVCluster.class)
-                        .getSpec()
-                        .allBuckets())
-                .anyMatch(declared -> declared.name().equals(bucket) && declared.redis() && declared.crossSlot());
+        assertThat(spec.security()).isNull();
+        assertThat(spec.allBuckets()).isEmpty();
+        assertThat(manifest).contains("requests: {cpu:");
     }
 
-    /** Otherwise applying one would lead the clients of a running example to another, empty bucket. */
-    @Test
-    void theExamplesOfAShardedRedisShareNoObjectWithTheOthers() throws IOException {
-        List<String> sharded = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        for (Path example : examples()) {
-            String manifest = Files.readString(example);
-            List<String> names = manifest.contains("\n  shardedRedis: true") ? sharded : others;
-            for (String document : manifest.split("(?m)^---\n", -1)) {
-                JsonNode object = Serialization.unmarshal(document, JsonNode.class);
-                names.add(object.path("kind").asText() + "/"
-                        + object.at("/metadata/name").asText());
-            }
-        }
-        assertThat(sharded).isNotEmpty().doesNotContainAnyElementsOf(others);
+    @ParameterizedTest
+    @MethodSource("examples")
+    void deletingTheManifestOfAClusterDeletesNoVolume(Path example) throws IOException {
+        String manifest = Files.readString(example);
+
+        assertThat(manifest.contains("kind: KVCluster") && manifest.contains("kind: PersistentVolumeClaim"))
+                .isFalse();
     }
 
     private static void assertValid(String manifest) {

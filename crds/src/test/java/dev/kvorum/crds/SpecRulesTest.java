@@ -47,14 +47,11 @@ class SpecRulesTest {
     }
 
     @Test
-    void securityNeedsBothRulesAndGoodNames() {
+    void securityNeedsOnlyGoodNames() {
         String closed = "security: {tls: Required, anonymous: false, ";
         assertThat(broken(closed + "certificateSecret: kv, userNamespaces: [{name: a, buckets: [a]}]}"))
                 .isEmpty();
-        assertThat(broken("security: {tls: Required}"))
-                .singleElement()
-                .asString()
-                .contains("set both");
+        assertThat(broken("security: {tls: Required}")).isEmpty();
         assertThat(broken(closed + "clientCaSecret: other/ca}")).hasSize(1);
         assertThat(broken(closed + "userNamespaces: [{name: a, buckets: [a]}, {name: a, buckets: [b]}]}"))
                 .hasSize(1);

@@ -6,19 +6,27 @@ import dev.kvorum.e2e.ground.Ability;
 import dev.kvorum.e2e.ground.Ground;
 import dev.kvorum.e2e.ground.Grounds;
 import dev.kvorum.e2e.ground.Needs;
-import dev.kvorum.testkit.RedisTalk;
+import dev.kvorum.testkit.Shell;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goes through a new user's steps: apply the example manifest, write and read a value, and delete the cluster and its
- * volumes. The namespace enforces the Pod Security Standard "restricted".
+ * Goes through a new user's steps: apply a manifest that says nothing of security or buckets, write and read a value with
+ * the generated Secret, and delete the cluster and its volumes.
+ * The namespace enforces the Pod Security Standard "restricted".
  */
 @Needs(Ability.CLIENT_POD)
 @Order(Grounds.AFTER_DEMO)
@@ -26,12 +34,15 @@ class FirstValueE2E {
 
     private static final String NAMESPACE = "newcomer";
     private static final String CLUSTER = "first";
-    private static final int AVAILABLE_SECONDS = 60;
+    private static final int READY_SECONDS = 60;
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
     private final Ground ground = Grounds.empty();
     private final String client =
             ground.home().resolve("e2e/src/test/resources/client.yaml").toString();
+
+    @TempDir
+    private Path directory;
 
     @BeforeEach
     void aRestrictedNamespaceWithAClient() {
@@ -49,40 +60,56 @@ class FirstValueE2E {
     void fromTheExampleToTheLastVolume() throws Exception {
         long beganNs = System.nanoTime();
         applyTheExample();
-        awaitAvailable();
-        System.out.println("in a restricted namespace: available "
+        awaitReady();
+        System.out.println("in a restricted namespace: ready "
                 + Duration.ofNanos(System.nanoTime() - beganNs).toMillis() + " ms after apply");
 
-        aPodReachesTheServiceByBothProtocols();
-        aPersonReachesItByPortForward();
+        Map<String, String> secret = secret();
+        assertThat(redis(secret, "MSET", "user:1", "ada", "user:2", "grace")).isEqualTo("OK");
+        assertThat(redis(secret, "EVAL", "return redis.call('GET', 'user:1')", "0"))
+                .isEqualTo("ada");
+        withoutTheSecretNoPortGivesAKey(secret);
         descriptionTellsTheStory();
-        aDeletedClusterLeavesItsVolumesAndFindsThemAgain();
+        aDeletedClusterLeavesItsVolumesAndFindsThemAgain(secret);
         withTheOtherPolicyNothingIsLeft();
     }
 
     private void applyTheExample() {
-        ground.apply(ShortLivedNodes.in(ground.example(CLUSTER, 3))
+        ground.apply(ShortLivedNodes.in(ground.plainExample(CLUSTER, 3))
                 .replace("namespace: default", "namespace: " + NAMESPACE));
     }
 
-    private void aPodReachesTheServiceByBothProtocols() {
+    private void withoutTheSecretNoPortGivesAKey(Map<String, String> secret) throws IOException {
         there("wait", "pod/client", "--for=condition=Ready", "--timeout=60s");
-        String put = "PUT /v1/buckets/default/keys/user:1 HTTP/1.1\\r\\nHost: " + CLUSTER + "-kv\\r\\n"
-                + "Content-Length: 3\\r\\nConnection: close\\r\\n\\r\\nada";
-        assertThat(told(8080, put)).startsWith("HTTP/1.1 201");
-        assertThat(inPod("wget -q -O - http://" + CLUSTER + "-kv:8080/v1/buckets/default/keys/user:1"))
-                .isEqualTo("ada");
-        assertThat(told(6379, "GET user:1\\r\\nQUIT\\r\\n")).isEqualTo("$3\r\nada\r\n+OK\r\n");
-        assertThat(told(6380, "CLUSTER NODES\\r\\nGET user:1\\r\\nQUIT\\r\\n"))
-                .contains(" " + CLUSTER + "-kv." + NAMESPACE + ".svc:6380@0 myself,master ")
-                .endsWith("$3\r\nada\r\n+OK\r\n");
+        String get = "GET /v1/buckets/default/keys/user:1 HTTP/1.1\\r\\nHost: a\\r\\nConnection: close\\r\\n\\r\\n";
+        assertThat(told(8080, get)).contains("tls_required");
+        assertThat(told(6379, "GET user:1\\r\\n")).contains("tls_required");
+        assertThat(told(6380, "GET user:1\\r\\n")).contains("tls_required");
+        Map<String, String> onlyCa = Map.of("ca.crt", secret.getOrDefault("ca.crt", ""));
+        assertThat(redis(onlyCa, "GET", "user:1")).contains("NOAUTH");
     }
 
-    private void aPersonReachesItByPortForward() throws IOException {
-        try (var forward = ground.forward(NAMESPACE, "service/" + CLUSTER + "-kv");
-                RedisTalk resp = new RedisTalk(forward.address(), Duration.ofSeconds(5))) {
-            assertThat(resp.call("GET", "user:1")).isEqualTo("ada");
-            assertThat(resp.call("SET", "user:2", "grace")).isEqualTo("OK");
+    private Map<String, String> secret() {
+        var texts = new TreeMap<String, String>();
+        Ground.json(there("get", "secret", CLUSTER + "-app-kvuser", "-o", "json"))
+                .path("data")
+                .forEachEntry((key, value) ->
+                        texts.put(key, new String(Base64.getDecoder().decode(value.asText()), StandardCharsets.UTF_8)));
+        return texts;
+    }
+
+    /** Runs redis-cli through a port-forward, with the CA and any password of a Secret. */
+    private String redis(Map<String, String> secret, String... command) throws IOException {
+        Path ca = Files.writeString(directory.resolve("ca.crt"), secret.get("ca.crt"));
+        try (var forward = ground.forward(NAMESPACE, "service/" + CLUSTER + "-kv")) {
+            Shell client = Shell.of("redis-cli", "--tls", "--cacert", ca.toString(), "--no-auth-warning")
+                    .arguments("-h", forward.address());
+            String password = secret.get("password");
+            return (password == null ? client : client.arguments("-a", password))
+                    .arguments(command)
+                    .runWithin(LIMIT)
+                    .both()
+                    .strip();
         }
     }
 
@@ -93,15 +120,15 @@ class FirstValueE2E {
                 .containsPattern("Normal +\\S+ .*kvorum-operator");
     }
 
-    private void aDeletedClusterLeavesItsVolumesAndFindsThemAgain() {
+    private void aDeletedClusterLeavesItsVolumesAndFindsThemAgain(Map<String, String> secret) throws IOException {
         String volumes = volumes();
+        there("delete", "kvuser", CLUSTER + "-app");
         delete();
         assertThat(volumes()).isEqualTo(volumes).isNotEmpty();
 
         applyTheExample();
-        awaitAvailable();
-        assertThat(inPod("wget -q -O - http://" + CLUSTER + "-kv:8080/v1/buckets/default/keys/user:2"))
-                .isEqualTo("grace");
+        awaitReady();
+        assertThat(redis(secret, "GET", "user:2")).isEqualTo("grace");
         assertThat(volumes()).isEqualTo(volumes);
     }
 
@@ -129,8 +156,8 @@ class FirstValueE2E {
                         .isBlank());
     }
 
-    private void awaitAvailable() {
-        there("wait", "kvcluster/" + CLUSTER, "--for=condition=Available", "--timeout=" + AVAILABLE_SECONDS + "s");
+    private void awaitReady() {
+        there("wait", "kvcluster/" + CLUSTER, "--for=condition=Ready", "--timeout=" + READY_SECONDS + "s");
     }
 
     /** Names and uids of the volume claims. */

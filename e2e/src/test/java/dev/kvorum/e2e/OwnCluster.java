@@ -54,6 +54,7 @@ final class OwnCluster implements AutoCloseable {
             {'apiVersion':'kvorum.dev/v1alpha1','kind':'KVCluster',
              'metadata':{'name':'%1$s','labels':{'%2$s':'%1$s'}},
              'spec':{'replicas':3,'shards':%3$d,'zones':[{'name':'zone-a'},{'name':'zone-b'},{'name':'zone-c'}],
+                     'security':{'tls':'Optional','anonymous':true},'buckets':[{'name':'default'}],
                      'storage':{'size':'1Gi','whenDeleted':'Delete','whenScaled':'Delete'},
                      'resources':{'requests':{'cpu':'100m','memory':'384Mi'},'limits':{'memory':'1Gi'}},'pod':%4$s}}
             """.formatted(name, ClusterObjects.LABEL, SHARDS, ShortLivedNodes.POD));

@@ -50,7 +50,7 @@ final class ScaledCluster implements AutoCloseable {
 
     /** The same from another example's manifest. */
     static ScaledCluster small(Ground ground, String example, int shards) {
-        ground.apply(disposable(example.replaceFirst("(?m)^  name: .*", "  name: " + SMALL), shards));
+        ground.apply(disposable(Ground.opened(example).replaceFirst("(?m)^  name: .*", "  name: " + SMALL), shards));
         return new ScaledCluster(ground, SMALL);
     }
 

@@ -12,10 +12,12 @@ import dev.kvorum.testkit.Shell;
 import java.time.Duration;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@code ./kvorum up} and the commands for the local cluster that it starts. */
 @Needs(Ability.LAUNCHER)
+@Order(Grounds.FIRST)
 class UpE2E {
 
     private final StandInGround ground = Grounds.standIn();
@@ -47,6 +49,18 @@ class UpE2E {
         Shell.Result tried = Shell.run("sh", "-c", "cd '" + ground.home() + "'; " + script);
 
         assertThat(tried.code()).as(script + "\n" + tried.both()).isZero();
+    }
+
+    @Test
+    void httpTransactionsScriptsAndTheLauncherShareTheirKeysWithoutAPassword() {
+        String script = """
+                curl -sX PUT --data-binary ada http://127.1.1.1:8080/v1/buckets/default/keys/user:1
+                printf 'MULTI\\nSET a 1\\nSET b 2\\nEXEC\\n' | redis-cli -h 127.1.2.1 -p 6380 >/dev/null
+                redis-cli -h 127.1.3.1 -p 6380 EVAL "return redis.call('MGET', 'user:1', 'a', 'b')" 0
+                """;
+
+        assertThat(Shell.run("sh", "-ec", script).outOrFail().lines()).endsWith("ada", "1", "2");
+        assertThat(ground.launcher("get", "b").outOrFail()).contains("2");
     }
 
     @Test

@@ -19,6 +19,11 @@ final class FixedRing implements RingAdmin {
     }
 
     @Override
+    public boolean isEmpty(Door door, String bucket) {
+        return true;
+    }
+
+    @Override
     public PlanReport plan(Door door, RingOrder.Change change) {
         throw new AssertionError(FIXED);
     }

@@ -163,6 +163,9 @@ public record Bucket(
         @Nullable
         PipelineOrder pipelineOrder) {
 
+    /** The name of the bucket that every cluster has. */
+    public static final String DEFAULT = "default";
+
     /** The name of the bucket that {@code spec.redis} or {@code spec.shardedRedis} declares. */
     public static final String CLUSTER_REDIS = "redis";
 
@@ -194,8 +197,6 @@ public record Bucket(
     /** In CEL: whether the bucket {@code o} is a sharded Redis. */
     public static final String IS_SHARDED_REDIS = "has(o.redis) && o.redis && has(o.crossSlot) && o.crossSlot";
 
-    static final Bucket DEFAULT = plain("default", Mode.QUORUM, false, false);
-
     public Bucket {
         redis = Objects.requireNonNullElse(redis, false);
         crossSlot = Objects.requireNonNullElse(crossSlot, false);
@@ -207,6 +208,11 @@ public record Bucket(
         mode = Objects.requireNonNullElse(mode, redis ? Mode.LEADER : Mode.QUORUM);
         conflict = Objects.requireNonNullElse(conflict, Conflict.SIBLINGS);
         sloppy = Objects.requireNonNullElse(sloppy, false);
+    }
+
+    /** The entry {@code {name: NAME}}. */
+    public static Bucket quorumNamed(String name) {
+        return plain(name, Mode.QUORUM, false, false);
     }
 
     /** The entry {@code {name: NAME, redis: true}}. */

@@ -84,10 +84,6 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".shardedRedis",
         message = RedisRules.SHARDED_DATABASE_TAKEN)
 @ValidationRule(
-        value = "self.buckets.exists(b, b.name == 'default')",
-        fieldPath = ".buckets",
-        message = "spec.buckets has no bucket named default, which RESP and /api/v1 use; add {name: default}")
-@ValidationRule(
         value = "self.buckets.all(b, !has(b.read) || type(b.read) != int || int(b.read) <= self.replication.factor"
                 + " || int(b.read) > 7)",
         fieldPath = ".buckets",
@@ -135,8 +131,9 @@ import org.jspecify.annotations.Nullable;
         fieldPath = ".autoscaling.mode",
         message = SpecRules.UNEQUAL_IN_AUTO)
 @ValidationRule(
-        value = "!has(self.external)"
-                + " || (has(self.security) && self.security.tls == 'Required' && !self.security.anonymous)",
+        value = "!has(self.external) || !has(self.security)"
+                + " || ((!has(self.security.tls) || self.security.tls != 'Optional')"
+                + " && (!has(self.security.anonymous) || !self.security.anonymous))",
         fieldPath = ".external",
         message = ServiceRules.EXTERNAL_BUT_OPEN)
 @ValidationRule(
@@ -211,9 +208,11 @@ public record KVClusterSpec(
         @JsonPropertyDescription("How rolling restarts proceed.") @Default("{}")
         Rolling rolling,
 
-        @JsonPropertyDescription("Named key spaces, each with its own consistency settings. One must be named default.")
-        @Default("[{\"name\":\"default\",\"mode\":\"quorum\",\"conflict\":\"siblings\",\"sloppy\":false}]")
-        @Size(min = 1, max = 30)
+        @JsonPropertyDescription("Named key spaces, each with its own consistency settings. The bucket default always"
+                + " exists. Unless it is listed, a new cluster makes it a sharded Redis, or a quorum bucket if the spec"
+                + " has redis, shardedRedis or database numbers.")
+        @Default("[]")
+        @Size(max = 30)
         List<Bucket> buckets,
 
         @JsonPropertyDescription("Like shardedRedis, but the Redis lies in one shard, and suits about 1 GB. An entry"
@@ -221,7 +220,7 @@ public record KVClusterSpec(
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
         Boolean redis,
 
-        @JsonPropertyDescription("Gives the cluster a Redis that spreads over all nodes: the bucket redis, with 16"
+        @JsonPropertyDescription("Declares a sharded Redis beside the bucket default: the bucket redis, with 16"
                 + " databases, which anonymous Redis clients use. An entry {name: redis, redis: true, crossSlot: true}"
                 + " in buckets can add maxBytes or pipelineOrder. It cannot replace an existing spec.redis.")
         @JsonInclude(JsonInclude.Include.NON_DEFAULT)
@@ -244,8 +243,7 @@ public record KVClusterSpec(
         @JsonPropertyDescription("Who may connect to the client ports.") @Default("{}")
         Clients clients,
 
-        @JsonPropertyDescription(
-                "TLS and authentication for clients. If unset, TLS is optional and anonymous access is allowed.")
+        @JsonPropertyDescription("TLS and authentication for clients. A new cluster requires both by default.")
         @Nullable
         Security security,
 
@@ -255,8 +253,8 @@ public record KVClusterSpec(
         @JsonPropertyDescription("The Service that clients use.") @Default("{}")
         ServiceSettings service,
 
-        @JsonPropertyDescription("A Service for clients outside Kubernetes. Requires"
-                + " security.tls: Required and security.anonymous: false.")
+        @JsonPropertyDescription(
+                "A Service for clients outside Kubernetes. The cluster must require TLS and authentication.")
         @Nullable
         External external,
 
@@ -301,7 +299,7 @@ public record KVClusterSpec(
         rebalance = Objects.requireNonNullElse(rebalance, Rebalance.DEFAULT);
         replaceAfter = Objects.requireNonNullElse(replaceAfter, new IntOrString("30m"));
         rolling = Objects.requireNonNullElse(rolling, Rolling.DEFAULT);
-        buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of(Bucket.DEFAULT)));
+        buckets = List.copyOf(Objects.requireNonNullElse(buckets, List.of()));
         redis = Objects.requireNonNullElse(redis, false);
         shardedRedis = Objects.requireNonNullElse(shardedRedis, false);
         config = Objects.requireNonNullElse(config, Map.of());

@@ -12,17 +12,20 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may use the doors of a cluster, and with which certificates. {@code tls} and {@code anonymous} have no defaults,
- * so that nobody takes a cluster for closed because its spec has this section.
+ * Who may use the doors of a cluster, and with which certificates. {@code tls} and {@code anonymous} have no defaults
+ * in the CRD, because what their absence means depends on whether the cluster has volumes.
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Security(
-        @JsonPropertyDescription(
-                "Required rejects plaintext clients. Optional accepts both TLS and plaintext on the same port.")
-        @Required
+        @JsonPropertyDescription("Required rejects plaintext clients. Optional accepts both TLS and plaintext on the"
+                + " same port. If unset, a new cluster requires TLS, and an existing one stays as it is.")
+        @Nullable
         Tls tls,
 
-        @JsonPropertyDescription("Whether clients without credentials may read and write everything.") @Required
+        @JsonPropertyDescription("Whether clients without credentials may use all buckets but those of KVUsers. If"
+                + " unset, an existing cluster stays as it is, and a new one refuses them and gets the KVUser"
+                + " `CLUSTER-app`.")
+        @Nullable
         Boolean anonymous,
 
         @JsonPropertyDescription("Secret with the server's tls.crt, tls.key and optional ca.crt."
@@ -42,15 +45,15 @@ public record Security(
         @JsonPropertyDescription("Other namespaces whose KVUsers may use this cluster.") @Size(max = 256)
         List<UserNamespace> userNamespaces) {
 
-    private static final Security OPEN = new Security(Tls.OPTIONAL, true, null, null, List.of());
+    private static final Security UNSET = new Security(null, null, null, null, List.of());
 
     public Security {
         userNamespaces = List.copyOf(Objects.requireNonNullElse(userNamespaces, List.of()));
     }
 
-    /** The section of this spec; if it has none, that of a cluster that admits everybody. */
+    /** The section of this spec; if it has none, one that sets nothing. */
     public static Security of(KVClusterSpec spec) {
-        return Objects.requireNonNullElse(spec.security(), OPEN);
+        return Objects.requireNonNullElse(spec.security(), UNSET);
     }
 
     /** Whether clients must use TLS. */

@@ -56,7 +56,7 @@ final class ServiceRules {
 
     private void judgeExternal(External external, Security security) {
         unless(
-                security.tls() == Security.Tls.REQUIRED && Boolean.FALSE.equals(security.anonymous()),
+                security.tls() != Security.Tls.OPTIONAL && !Boolean.TRUE.equals(security.anonymous()),
                 EXTERNAL_BUT_OPEN);
         String host = external.host();
         unless(

@@ -92,7 +92,6 @@ public final class SpecRules {
     private void judgeBuckets() {
         List<String> names = spec.buckets().stream().map(Bucket::name).toList();
         unless(isDistinct(names), "spec.buckets names a bucket twice; give every bucket a name of its own");
-        unless(names.contains("default"), "spec.buckets has no bucket named default; add {name: default}");
         unless(
                 names.stream().allMatch(name -> name.matches("[a-z0-9-]+")),
                 "spec.buckets has a bad name; use only lower-case letters, digits and \"-\"");
@@ -282,9 +281,6 @@ public final class SpecRules {
 
     private void judgeSecurity() {
         Security security = Security.of(spec);
-        unless(
-                security.tls() != null && security.anonymous() != null,
-                "spec.security lacks tls or anonymous, which have no defaults; set both");
         unless(
                 Stream.of(security.certificateSecret(), security.clientCaSecret())
                         .allMatch(name -> name == null || Syntax.isSubdomain(name)),

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
                 + " || (has(self.shardedRedis) && self.shardedRedis)"
                 + " || (has(self.rights) && self.rights.exists(r, r.bucket == 'redis'))",
         fieldPath = ".defaultBucket",
-        message = "spec has no default bucket; set defaultBucket, such as redis for the cluster's Redis, or set"
+        message = "spec has no default bucket; set defaultBucket, such as default for the cluster's Redis, or set"
                 + " shardedRedis: true for a Redis of its own")
 public record KVUserSpec(
         @JsonPropertyDescription("The user's KVCluster.")
@@ -154,7 +154,7 @@ public record KVUserSpec(
                     message = "spec.password.overlap must be a duration such as 24h, 1h30m or 0s, with at most 999h")
             String overlap) {
 
-        private static final String OVERLAP = "24h";
+        public static final String OVERLAP = "24h";
 
         public Password {
             overlap = Objects.requireNonNullElse(overlap, OVERLAP);

@@ -87,15 +87,28 @@ public interface Ground extends AutoCloseable {
         throw lacks(Ability.LOAD_IMAGES);
     }
 
-    /** The example KVCluster manifest that suits this ground, changed to the given name and size. */
+    /** The {@link #plainExample} as most tests need it: open to anonymous clients, and with a quorum bucket. */
     default String example(String cluster, int replicas) {
+        return opened(plainExample(cluster, replicas));
+    }
+
+    /** The example KVCluster manifest that suits this ground, with this name and size, and without any security. */
+    default String plainExample(String cluster, int replicas) {
         try {
             return Files.readString(home().resolve("examples").resolve(exampleFile()))
                     .replace("name: demo", "name: " + cluster)
-                    .replaceFirst("replicas: 3", "replicas: " + replicas);
+                    .replaceFirst("replicas: 3", "replicas: " + replicas)
+                    .replaceFirst("  security: .*\n", "");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Gives the KVCluster of a manifest anonymous clients and a quorum bucket, unless it says otherwise. */
+    static String opened(String manifest) {
+        String security = manifest.contains("\n  security:") ? "" : "  security: {tls: Optional, anonymous: true}\n";
+        String buckets = manifest.contains("\n  buckets:") ? "" : "  buckets:\n  - name: default\n";
+        return manifest.replaceFirst("(?m)^spec:\n", "$0" + security + buckets);
     }
 
     /** The name of that example. Most grounds have hosts in three zones. */

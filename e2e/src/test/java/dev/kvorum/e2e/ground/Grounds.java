@@ -13,23 +13,33 @@ public final class Grounds {
     /** The JUnit order of the classes that call {@link #empty}, so that {@code demo} is created only once. */
     public static final int AFTER_DEMO = Order.DEFAULT + 1;
 
+    /** The JUnit order of the class that needs the cluster of {@code ./kvorum up}, which all others replace. */
+    public static final int FIRST = 0;
+
     /** Whether tests run all their scenes, with their full load. */
     public static final boolean IS_FULL_RUN = "all".equals(System.getenv("GROUNDS"));
 
-    private static boolean hasDemo;
+    private static Demo demo = Demo.NONE;
     private static @Nullable Ground shared;
     private static String failure = "";
 
+    private enum Demo {
+        NONE,
+        OF_LAUNCHER,
+        WITH_QUORUMS
+    }
+
     private Grounds() {}
 
-    /** Returns the ground with the three-node KVCluster {@code demo} in namespace {@code default}. */
+    /** Returns the ground with the open three-node KVCluster {@code demo}, whose bucket has quorums. */
     public static synchronized Ground shared() {
         Ground ground = started();
-        if (!hasDemo) {
+        if (demo != Demo.WITH_QUORUMS) {
+            empty().run("delete", "pvc", "-l", "kvorum.dev/cluster=demo");
             ground.apply(ground.example("demo", 3));
             ground.run("wait", "--for=condition=Available", "kvc/demo", "--timeout=3m");
             ground.awaitReady("demo", Duration.ofMinutes(3));
-            hasDemo = true;
+            demo = Demo.WITH_QUORUMS;
         }
         return ground;
     }
@@ -37,10 +47,10 @@ public final class Grounds {
     /** Returns the ground without {@code demo}, which would only take CPU time from a test's own cluster. */
     public static synchronized Ground empty() {
         Ground ground = started();
-        if (hasDemo) {
+        if (demo != Demo.NONE) {
             ground.run("delete", "kvc/demo");
             ground.run("delete", "pvc,secret", "-l", "kvorum.dev/cluster=demo", "--wait=false");
-            hasDemo = false;
+            demo = Demo.NONE;
             if (ground instanceof StandInGround standIn) {
                 // The next cluster gets the same addresses, and its nodes would exit while the ports are taken.
                 Pause.until(
@@ -62,7 +72,7 @@ public final class Grounds {
         if (shared == null && failure.isEmpty()) {
             try {
                 shared = start();
-                hasDemo = shared instanceof StandInGround;
+                demo = shared instanceof StandInGround ? Demo.OF_LAUNCHER : Demo.NONE;
             } catch (RuntimeException | AssertionError e) {
                 e.printStackTrace();
                 failure = e.toString();
@@ -75,11 +85,11 @@ public final class Grounds {
     }
 
     /**
-     * The shared ground, cast to the stand-in. Only for tests that declare {@link Ability#LAUNCHER}; on other grounds
-     * the cast fails.
+     * The stand-in as {@code ./kvorum up} has left it, for the class with the order {@link #FIRST}. That must declare
+     * {@link Ability#LAUNCHER}; on other grounds the cast fails.
      */
-    public static StandInGround standIn() {
-        return (StandInGround) shared();
+    public static synchronized StandInGround standIn() {
+        return (StandInGround) started();
     }
 
     /** Skips the running test if the ground lacks this ability. For dynamic tests, which cannot have {@link Needs}. */

@@ -48,7 +48,7 @@ final class ActionEvents {
      */
     private static Optional<Reason> reason(Action action) {
         return switch (action) {
-            case Action.Create _, Action.CreateSecret _ -> Optional.of(Reason.CREATED);
+            case Action.Create _, Action.CreateSecret _, Action.CreateUser _ -> Optional.of(Reason.CREATED);
             case Action.Repair repair -> Optional.of(isOurChange(repair) ? Reason.UPDATED : Reason.REPAIRED);
             case Action.Remove remove -> Optional.of(remove.reason());
             case Action.Evict _ -> Optional.of(Reason.NODE_RESTARTED);
@@ -99,6 +99,7 @@ final class ActionEvents {
         return switch (action) {
             case Action.Create(HasMetadata object) -> name(object);
             case Action.CreateSecret(Secret secret, var _) -> name(secret);
+            case Action.CreateUser create -> name(create.user());
             case Action.ChangeSecret change -> name(change.patch());
             case Action.Touch(Pod patch) -> name(patch);
             case Action.Repair repair -> name(repair.object()) + cause(repair);

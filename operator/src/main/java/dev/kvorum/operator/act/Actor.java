@@ -2,6 +2,7 @@ package dev.kvorum.operator.act;
 
 import static dev.kvorum.operator.act.ActionEvents.name;
 
+import dev.kvorum.crds.KVUser;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.AdminSecret;
 import dev.kvorum.operator.desired.ClusterRef;
@@ -28,6 +29,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import jakarta.inject.Inject;
 import jakarta.inject.Singleton;
+import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -183,6 +185,7 @@ public class Actor {
         switch (action) {
             case Action.Create(HasMetadata object) -> applier.create(object);
             case Action.CreateSecret(Secret secret, var _) -> create(secret, seen.cluster());
+            case Action.CreateUser(KVUser user) -> create(user);
             case Action.ChangeSecret change -> api.overwrite(change.patch());
             case Action.Touch(Pod patch) -> touch(patch);
             case Action.Repair repair -> applier.repair(repair, seen);
@@ -311,6 +314,17 @@ public class Actor {
     private void evict(Action.Evict evict) {
         api.evict(evict.pod());
         evict.along().forEach(this::remove);
+    }
+
+    private void create(KVUser user) {
+        try {
+            api.create(user);
+        } catch (KubernetesClientException e) {
+            // The watch has not delivered what the last pass created.
+            if (e.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+                throw e;
+            }
+        }
     }
 
     private void create(Secret secret, ClusterRef cluster) {

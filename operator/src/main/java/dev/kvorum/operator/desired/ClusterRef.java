@@ -127,6 +127,11 @@ public record ClusterRef(String namespace, String name, String uid) {
         return name + "-config";
     }
 
+    /** The name of the KVUser that the operator generates. */
+    public String firstUser() {
+        return name + "-app";
+    }
+
     public String adminSecret() {
         return name + "-admin";
     }
@@ -175,7 +180,7 @@ public record ClusterRef(String namespace, String name, String uid) {
      * recognise their own objects by it. When a claim outlives its StatefulSet, such a tool would take it for an object
      * that is no longer wanted, and delete it with its data.
      */
-    Map<String, String> labelsOfClaims() {
+    public Map<String, String> labelsOfClaims() {
         var labels = new TreeMap<>(labels());
         labels.remove(INSTANCE);
         return labels;

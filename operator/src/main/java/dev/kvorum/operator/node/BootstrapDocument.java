@@ -4,7 +4,6 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,9 +58,8 @@ public record BootstrapDocument(
                 clusterId, generation, shards, factor, read, write, durability, nodes, voters, buckets, backup);
     }
 
-    /** This document with further buckets. */
-    public BootstrapDocument with(List<Bucket> more) {
-        List<Bucket> all = Stream.concat(buckets.stream(), more.stream()).toList();
+    /** This document with other buckets. */
+    public BootstrapDocument with(List<Bucket> all) {
         return new BootstrapDocument(
                 clusterId, generation, shards, factor, read, write, durability, nodes, voters, all, origin);
     }
@@ -187,14 +185,32 @@ public record BootstrapDocument(
         }
 
         public Bucket withoutDatabase() {
+            return withDatabase(null);
+        }
+
+        /** This bucket without its database number if one of the others has that. */
+        public Bucket yieldingTo(List<Bucket> others) {
+            boolean isTaken = database != null && others.stream().anyMatch(other -> database.equals(other.database));
+            return isTaken ? withoutDatabase() : this;
+        }
+
+        public Bucket withDatabase(@Nullable Integer number) {
+            return with(read, write, number);
+        }
+
+        public Bucket withLevels(Object reading, Object writing) {
+            return with(reading, writing, database);
+        }
+
+        private Bucket with(Object reading, Object writing, @Nullable Integer number) {
             return new Bucket(
                     name,
                     mode,
                     conflict,
-                    read,
-                    write,
+                    reading,
+                    writing,
                     sloppy,
-                    null,
+                    number,
                     oneSlot,
                     splitTransactions,
                     maxPairBytes,

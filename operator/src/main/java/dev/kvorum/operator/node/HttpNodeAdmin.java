@@ -101,6 +101,13 @@ public class HttpNodeAdmin implements NodeAdmin, RingAdmin, UserAdmin, JobAdmin 
     }
 
     @Override
+    public boolean isEmpty(Door door, String bucket) {
+        return find(door, "/admin/v1/buckets/" + bucket + "/empty", JsonNode.class)
+                .filter(answer -> answer.path("empty").asBoolean())
+                .isPresent();
+    }
+
+    @Override
     public PlanReport plan(Door door, RingOrder.Change change) {
         return ask(door, post(door, "/admin/v1/ring/plans", change).timeout(PLANNING), PlanReport.class);
     }

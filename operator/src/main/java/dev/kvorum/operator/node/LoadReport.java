@@ -1,11 +1,13 @@
 package dev.kvorum.operator.node;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * How far an empty node is with its last {@link LoadOrder}.
  *
+ * @param buckets the settings of the buckets that it has found or loads; null from a node that is too old to tell
  * @param loadedAtMs when it had all its shards, by its own clock
  * @param cause why its last attempt failed; it tries again by itself
  */
@@ -14,6 +16,7 @@ public record LoadReport(
         String name,
         String phase,
         BootstrapDocument.@Nullable Origin origin,
+        @Nullable List<BootstrapDocument.Bucket> buckets,
         int percent,
         long loadedAtMs,
         @Nullable Cause cause) {

@@ -11,6 +11,9 @@ public interface RingAdmin {
     /** The load of a node and the space on its volume ({@code GET /admin/v1/stats}). */
     JsonNode stats(Door door);
 
+    /** Whether the whole cluster has no key in this bucket. False if the node is too old to tell. */
+    boolean isEmpty(Door door, String bucket);
+
     /** Asks how many moves and bytes this ring change would take. This is a dry run that changes nothing. */
     PlanReport plan(Door door, RingOrder.Change change);
 

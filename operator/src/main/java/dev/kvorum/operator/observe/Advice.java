@@ -1,5 +1,6 @@
 package dev.kvorum.operator.observe;
 
+import dev.kvorum.crds.KVUser;
 import dev.kvorum.operator.autoscale.Decision;
 import dev.kvorum.operator.autoscale.DiskUse;
 import dev.kvorum.operator.autoscale.HomeBalance;
@@ -21,7 +22,8 @@ import java.util.Set;
  * @param full ids of the nodes that are to copy a shard, but whose disk is full
  * @param home the shard that should get another home now
  * @param disks the last sample of each node's disk, by pod; empty without {@code autoGrow}
- * @param usersRedis the names of the Redis buckets that KVUsers ask for; empty while the KVUsers are not known
+ * @param users empty while the KVUsers are not known
+ * @param emptyBuckets those of the buckets in question that have no key; empty if no node was asked, or none answered
  */
 public record Advice(
         Instant at,
@@ -31,7 +33,8 @@ public record Advice(
         Set<String> full,
         Optional<HomeBalance.Move> home,
         Map<String, DiskUse> disks,
-        Optional<Set<String>> usersRedis) {
+        Optional<Users> users,
+        Optional<Set<String>> emptyBuckets) {
     public static final Advice NONE = new Advice(
             Instant.EPOCH,
             Map.of(),
@@ -40,10 +43,33 @@ public record Advice(
             Set.of(),
             Optional.empty(),
             Map.of(),
+            Optional.empty(),
             Optional.empty());
 
-    public Advice withUsersRedis(Optional<Set<String>> claimed) {
-        return new Advice(at, annotations, estimate, autoscaler, full, home, disks, claimed);
+    /**
+     * What the KVUsers mean for their cluster.
+     *
+     * @param redis the names of the Redis buckets that they ask for
+     * @param first the KVUser that has the name of the cluster's first user, whoever made it
+     */
+    public record Users(Set<String> redis, Optional<KVUser> first) {}
+
+    public Advice withUsers(Optional<Users> known) {
+        return new Advice(at, annotations, estimate, autoscaler, full, home, disks, known, emptyBuckets);
+    }
+
+    Advice withEmptyBuckets(Set<String> names) {
+        return new Advice(at, annotations, estimate, autoscaler, full, home, disks, users, Optional.of(names));
+    }
+
+    /** No home moves while a ring change is due. */
+    Advice withEstimate(Estimate made) {
+        return new Advice(
+                at, annotations, Optional.of(made), autoscaler, full, Optional.empty(), disks, users, emptyBuckets);
+    }
+
+    public Optional<Set<String>> usersRedis() {
+        return users.map(Users::redis);
     }
 
     /** The name of the plan for moving shards that a person has approved; empty if there is none. */

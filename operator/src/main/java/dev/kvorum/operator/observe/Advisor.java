@@ -59,6 +59,7 @@ public class Advisor {
                 fullTargets(seen),
                 sampled.homes.get().flatMap(known -> known.memory().takeMove()),
                 sampled.disks.get().map(known -> known.memory().get()).orElse(Map.of()),
+                Optional.empty(),
                 Optional.empty()));
     }
 
@@ -141,15 +142,22 @@ public class Advisor {
      * must not start moving on the basis of outdated figures.
      */
     Observed estimate(Observed seen, RingOrder.Change change) {
-        return seen.advised(new Advice(
-                seen.advice().at(),
-                seen.advice().annotations(),
-                Optional.of(ask(seen, change)),
-                seen.advice().autoscaler(),
-                seen.advice().full(),
-                Optional.empty(),
-                seen.advice().disks(),
-                seen.advice().usersRedis()));
+        return seen.advised(seen.advice().withEstimate(ask(seen, change)));
+    }
+
+    /** Adds which of these buckets have no key. It asks now, because an answer is soon out of date. */
+    Observed findEmpty(Observed seen, Set<String> buckets) {
+        try {
+            return seen.leader()
+                    .map(leader -> buckets.stream()
+                            .filter(bucket -> admin.resizing().isEmpty(door(seen, leader.name()), bucket))
+                            .collect(Collectors.toSet()))
+                    .map(empty -> seen.advised(seen.advice().withEmptyBuckets(empty)))
+                    .orElse(seen);
+        } catch (NodeAdminException e) {
+            // The status says that the nodes have not confirmed it, and a later pass asks again.
+            return seen;
+        }
     }
 
     private Estimate ask(Observed seen, RingOrder.Change change) {

@@ -33,6 +33,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +122,11 @@ public class Observer {
     /** Adds to the observed state what this ring change would cost. Blocks until the nodes have answered. */
     public Observed estimate(Observed seen, RingOrder.Change change) {
         return advisor.estimate(seen, change);
+    }
+
+    /** Adds to the observed state which of these buckets have no key. Blocks until a node has answered. */
+    public Observed findEmpty(Observed seen, Set<String> buckets) {
+        return buckets.isEmpty() ? seen : advisor.findEmpty(seen, buckets);
     }
 
     /**

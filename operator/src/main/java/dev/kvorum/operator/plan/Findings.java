@@ -16,6 +16,8 @@ import dev.kvorum.operator.plan.replace.Replacement;
 import dev.kvorum.operator.plan.restore.RestoreCheck;
 import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Buckets;
+import dev.kvorum.operator.plan.spec.DatabaseMoves;
+import dev.kvorum.operator.plan.spec.FirstUser;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.ConditionType;
@@ -60,6 +62,8 @@ final class Findings {
     static List<Finding> of(FollowedSpec followed, DesiredState desired, Replacement replacement, Instant now) {
         var remarks = new Findings(followed.seen(), desired, now);
         remarks.findings.addAll(paused(followed.seen()));
+        // The first finding gives a condition its reason, and the next pass looks for this one.
+        DatabaseMoves.finding(followed.seen()).ifPresent(remarks.findings::add);
         remarks.sayNamesTaken();
         remarks.sayFenced();
         Links.finding(followed.seen()).ifPresent(remarks.findings::add);
@@ -84,6 +88,7 @@ final class Findings {
                 .obstacle()
                 .ifPresent(why -> remarks.say(ConditionType.UPDATE_AVAILABLE, Reason.RESTORE_BLOCKED, why));
         remarks.sayBuckets();
+        FirstUser.finding(followed.seen()).ifPresent(remarks.findings::add);
         remarks.sayTemplate();
         remarks.sayRolling();
         remarks.saySettings();

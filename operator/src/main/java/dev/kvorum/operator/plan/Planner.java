@@ -15,6 +15,7 @@ import dev.kvorum.operator.plan.restore.LostVolumes;
 import dev.kvorum.operator.plan.restore.Restoring;
 import dev.kvorum.operator.plan.sleep.Sleep;
 import dev.kvorum.operator.plan.spec.Adoption;
+import dev.kvorum.operator.plan.spec.FirstUser;
 import dev.kvorum.operator.plan.spec.FollowedSpec;
 import dev.kvorum.operator.plan.spec.Identity;
 import dev.kvorum.operator.plan.step.Action;
@@ -92,6 +93,7 @@ public final class Planner {
                 VolumeClaims::mark,
                 AuthoritySteps::open,
                 (_, _) -> replacement.step(),
+                (seen, _) -> FirstUser.step(seen),
                 AuthoritySteps::declareBuckets,
                 AuthoritySteps::deleteBuckets,
                 LiveSettings::change,
@@ -318,7 +320,7 @@ public final class Planner {
                 .map(pod -> Step.blocked(
                         "found the ring",
                         Reason.NODES_TOO_OLD,
-                        pod.name() + " is too old for spec.security, and would accept any client; update spec.image"));
+                        pod.name() + " is too old for TLS and users, and would accept any client; update spec.image"));
     }
 
     private static Step foundNew(Observed seen, DesiredState desired) {

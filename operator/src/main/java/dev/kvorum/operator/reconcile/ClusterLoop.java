@@ -7,6 +7,7 @@ import dev.kvorum.operator.act.Announcer;
 import dev.kvorum.operator.act.Outcome;
 import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.admission.AdmissionCheck;
+import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.ClusterView;
 import dev.kvorum.operator.observe.Machines;
 import dev.kvorum.operator.observe.NodeAnswer;
@@ -14,6 +15,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.Observer;
 import dev.kvorum.operator.plan.Draft;
 import dev.kvorum.operator.plan.Planner;
+import dev.kvorum.operator.plan.spec.DatabaseMoves;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Plan;
@@ -50,7 +52,7 @@ public final class ClusterLoop {
     private final GracePeriods grace = new GracePeriods();
     private volatile Consumer<Observed> listener = _ -> {};
     private volatile BiFunction<Observed, Instant, BackupReport> backups = (_, _) -> BackupReport.NONE;
-    private volatile Function<Observed, Optional<Set<String>>> usersRedis = _ -> Optional.empty();
+    private volatile Function<Observed, Optional<Advice.Users>> users = _ -> Optional.empty();
 
     public ClusterLoop(Observer observer, Planner planner, Actor actor, Announcer announcer, InstantSource clock) {
         this.observer = observer;
@@ -65,9 +67,9 @@ public final class ClusterLoop {
         this.listener = told;
     }
 
-    /** Sets what names the Redis buckets that a cluster's KVUsers ask for, if they are known. It must not block. */
-    public void learnUsersRedisFrom(Function<Observed, Optional<Set<String>>> source) {
-        this.usersRedis = source;
+    /** Sets what tells of a cluster's KVUsers, if they are known. It must not block. */
+    public void learnUsersFrom(Function<Observed, Optional<Advice.Users>> source) {
+        this.users = source;
     }
 
     /** Sets what tends the backups of a cluster, once a pass has done all else but write the status. */
@@ -97,7 +99,8 @@ public final class ClusterLoop {
         } catch (KubernetesClientException e) {
             throw unread(resource, seen, draft, e);
         }
-        return carryOut(resource, seen, plan(draft.after(estimated(seen)), view));
+        Set<String> inQuestion = draft.valid().map(DatabaseMoves::inQuestion).orElse(Set.of());
+        return carryOut(resource, seen, plan(draft.after(observer.findEmpty(estimated(seen), inQuestion)), view));
     }
 
     private Optional<Duration> carryOut(KVCluster resource, Observed seen, Plan plan) {
@@ -118,7 +121,7 @@ public final class ClusterLoop {
     private Observed observe(KVCluster resource, ClusterView view) {
         try {
             Observed seen = observer.observe(resource, view, clock.instant());
-            return seen.advised(seen.advice().withUsersRedis(usersRedis.apply(seen)));
+            return seen.advised(seen.advice().withUsers(users.apply(seen)));
         } catch (KubernetesClientException e) {
             throw new PassFailedException("the operator cannot read the cluster's Secrets: " + ServerWords.of(e));
         }

@@ -25,7 +25,7 @@ public class OtherKinds {
 
     void attachTo(ClusterLoop loop) {
         loop.onObserved(users::onObserved);
-        loop.learnUsersRedisFrom(users::claimedRedis);
+        loop.learnUsersFrom(users::known);
         loop.tendBackupsBy(backups::tend);
     }
 

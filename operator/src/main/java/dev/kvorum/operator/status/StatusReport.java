@@ -1,6 +1,5 @@
 package dev.kvorum.operator.status;
 
-import dev.kvorum.crds.spec.Security;
 import dev.kvorum.crds.status.BucketStatus;
 import dev.kvorum.crds.status.Endpoints;
 import dev.kvorum.crds.status.KVClusterStatus;
@@ -19,6 +18,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.RingHealth;
 import dev.kvorum.operator.plan.keys.ExternalAccess;
 import dev.kvorum.operator.plan.spec.Buckets;
+import dev.kvorum.operator.plan.spec.ClientPolicy;
 import dev.kvorum.operator.plan.spec.Pools;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
@@ -399,7 +399,7 @@ public final class StatusReport {
 
     private Endpoints endpoints() {
         String service = seen.cluster().clientHost();
-        String scheme = Security.of(seen.spec()).tls() == Security.Tls.REQUIRED ? "https://" : "http://";
+        String scheme = ClientPolicy.of(seen).requiresTls() ? "https://" : "http://";
         boolean hasSingle = seen.pods().stream()
                 .flatMap(pod -> seen.zoneSettings(pod.place().zone()).stream())
                 .anyMatch(ZoneSettings::hasSingleEndpoint);

@@ -9,6 +9,7 @@ import dev.kvorum.operator.act.NotLeadingException;
 import dev.kvorum.operator.config.OperatorSettings;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.node.Session;
+import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.KindWatch;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.users.plan.ClusterSeen;
@@ -74,7 +75,7 @@ public class UserReconciler {
      * older than its predecessor's writes.
      *
      * @param namespaces as the Java Operator SDK names them
-     * @param trigger starts a pass over a KVCluster, whose status says which buckets have a KVUser
+     * @param trigger starts a pass over a KVCluster, whose status depends on some of its KVUsers
      */
     public synchronized void start(
             Set<String> namespaces, Function<ResourceID, Optional<KVCluster>> cache, Consumer<ResourceID> trigger) {
@@ -82,10 +83,9 @@ public class UserReconciler {
         for (String namespace : namespaces) {
             watches.add(new KindWatch<>(client, KVUser.class, namespace, this::wakeAll, (action, user) -> {
                 wake(clusterOf(user));
-                if (mayChangeItsClaim(action, user)
-                        && cache.apply(clusterOf(user)).isPresent()) {
-                    trigger.accept(clusterOf(user));
-                }
+                cache.apply(clusterOf(user))
+                        .filter(cluster -> mayChangeItsClaim(action, user) || isFirst(user, ClusterRef.of(cluster)))
+                        .ifPresent(_ -> trigger.accept(clusterOf(user)));
             }));
         }
         if (!threads.isShutdown()) {
@@ -103,19 +103,25 @@ public class UserReconciler {
         }
     }
 
-    /** The Redis buckets that the cluster's KVUsers ask for; empty unless all KVUsers are known. Does not block. */
-    public Optional<Set<String>> claimedRedis(Observed seen) {
+    /** What the KVUsers mean for this cluster; empty unless all are known. Does not block. */
+    public Optional<Advice.Users> known(Observed seen) {
         var id = new ResourceID(seen.cluster().name(), seen.cluster().namespace());
         List<Optional<List<KVUser>>> lists =
                 watches.stream().map(KindWatch::objects).toList();
         if (lists.isEmpty() || lists.contains(Optional.<List<KVUser>>empty())) {
             return Optional.empty();
         }
-        List<KVUser> users = lists.stream()
-                .flatMap(list -> list.orElseThrow().stream())
-                .filter(user -> clusterOf(user).equals(id))
-                .toList();
-        return Optional.of(OwnRedis.claimed(users, Security.of(seen.spec()).userNamespaces()));
+        List<KVUser> all =
+                lists.stream().flatMap(list -> list.orElseThrow().stream()).toList();
+        List<KVUser> own =
+                all.stream().filter(user -> clusterOf(user).equals(id)).toList();
+        return Optional.of(new Advice.Users(
+                OwnRedis.claimed(own, Security.of(seen.spec()).userNamespaces()),
+                all.stream().filter(user -> isFirst(user, seen.cluster())).findFirst()));
+    }
+
+    private static boolean isFirst(KVUser user, ClusterRef cluster) {
+        return ResourceID.fromResource(user).equals(new ResourceID(cluster.firstUser(), cluster.namespace()));
     }
 
     /** Tells that a KVCluster was deleted, after which no pass observes it. */

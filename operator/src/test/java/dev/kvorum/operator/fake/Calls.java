@@ -197,6 +197,11 @@ public final class Calls implements Api, NodeAdmin, RingAdmin, JobAdmin {
     }
 
     @Override
+    public boolean isEmpty(Door door, String bucket) {
+        return nodes.resizing().isEmpty(door, bucket);
+    }
+
+    @Override
     public PlanReport plan(Door door, RingOrder.Change change) {
         return nodes.resizing().plan(door, change);
     }

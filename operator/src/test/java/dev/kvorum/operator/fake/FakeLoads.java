@@ -28,6 +28,9 @@ public final class FakeLoads {
     /** The names of the buckets in any backup. */
     public List<String> buckets = List.of("default");
 
+    /** Their settings; null for nodes of release 0.4.0, which do not report them. */
+    public @Nullable List<BootstrapDocument.Bucket> stored;
+
     /** The recovery points after the newest backup, each with the names of its buckets. */
     public final NavigableMap<Instant, List<String>> points = new TreeMap<>();
 
@@ -50,7 +53,14 @@ public final class FakeLoads {
                     case LoadOrder.Search search -> found(search);
                     case LoadOrder.Load(String name, BootstrapDocument founding) -> {
                         documents.put(node, founding);
-                        yield new LoadReport(name, "loading", founding.origin(), 0, 0, null);
+                        yield new LoadReport(
+                                name,
+                                "loading",
+                                founding.origin(),
+                                stored == null ? null : founding.buckets(),
+                                0,
+                                0,
+                                null);
                     }
                 });
     }
@@ -63,22 +73,23 @@ public final class FakeLoads {
         String id = "latest".equals(search.backup()) ? latest : search.backup();
         if (id != null) {
             var origin = new Origin(List.of("former"), id, buckets, null, 0, null);
-            return new LoadReport(search.name(), "found", origin, 0, 0, null);
+            return new LoadReport(search.name(), "found", origin, stored, 0, 0, null);
         }
         return search.ifNone().equals("empty")
-                ? new LoadReport(search.name(), "none", null, 0, 0, null)
-                : new LoadReport(search.name(), "searching", null, 0, 0, new LoadReport.Cause("no_backup", "none"));
+                ? new LoadReport(search.name(), "none", null, null, 0, 0, null)
+                : new LoadReport(
+                        search.name(), "searching", null, null, 0, 0, new LoadReport.Cause("no_backup", "none"));
     }
 
     private LoadReport foundPoint(String name, Instant at) {
         var point = points.floorEntry(at);
         if (point == null || latest == null) {
             var cause = new LoadReport.Cause("no_point", "the nearest point is " + points.ceilingKey(at));
-            return new LoadReport(name, "searching", null, 0, 0, cause);
+            return new LoadReport(name, "searching", null, null, 0, 0, cause);
         }
         String backup = latest + "_7_" + point.getKey().toEpochMilli();
         var origin = new Origin(List.of("former"), backup, point.getValue(), null, 0, Times.format(point.getKey()));
-        return new LoadReport(name, "found", origin, 0, 0, null);
+        return new LoadReport(name, "found", origin, stored, 0, 0, null);
     }
 
     /** Ends the loads of so many nodes, each at this time of its own clock. */
@@ -89,7 +100,13 @@ public final class FakeLoads {
                     .findFirst()
                     .orElseThrow();
             next.setValue(new LoadReport(
-                    next.getValue().name(), "loaded", next.getValue().origin(), 100, timeMs, null));
+                    next.getValue().name(),
+                    "loaded",
+                    next.getValue().origin(),
+                    next.getValue().buckets(),
+                    100,
+                    timeMs,
+                    null));
         }
     }
 
@@ -101,9 +118,9 @@ public final class FakeLoads {
     /** A node that knows no keys is too old for backups too. */
     @Nullable
     LoadReport report(String node, @Nullable KeysReport keys) {
-        LoadReport report = reports.getOrDefault(node, new LoadReport("", "idle", null, 0, 0, null));
+        LoadReport report = reports.getOrDefault(node, new LoadReport("", "idle", null, null, 0, 0, null));
         if (failure != null && report.phase().equals("loading")) {
-            return new LoadReport(report.name(), report.phase(), report.origin(), 0, 0, failure);
+            return new LoadReport(report.name(), report.phase(), report.origin(), report.buckets(), 0, 0, failure);
         }
         return keys == null ? null : report;
     }

@@ -48,6 +48,9 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     /** The zone with which the node in each pod was started. */
     final Map<String, String> zones = new TreeMap<>();
 
+    /** The buckets that have keys; null while the nodes cannot list them. */
+    public @Nullable Set<String> withKeys = new HashSet<>();
+
     private final Map<String, Volume> volumes = new TreeMap<>();
     private final Map<String, String> claimByAddress = new TreeMap<>();
     private final Set<String> down = new HashSet<>();
@@ -286,6 +289,15 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     @Override
     public void alterBucket(Door door, long session, Bucket bucket) {
         authority(door).alter(session, bucket);
+    }
+
+    @Override
+    public boolean isEmpty(Door door, String bucket) {
+        reach(door);
+        if (withKeys == null) {
+            throw new NodeAdminException("quorum_unavailable", 503);
+        }
+        return !withKeys.contains(bucket);
     }
 
     @Override

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.crds.KVBackup;
 import dev.kvorum.crds.KVCluster;
 import dev.kvorum.crds.KVRestore;
+import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.status.ContinuousStatus;
@@ -30,6 +31,7 @@ import dev.kvorum.operator.fake.Calls.Crash;
 import dev.kvorum.operator.fake.Calls.Trouble;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.Sessions;
+import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.Advisor;
 import dev.kvorum.operator.observe.LoadPoller;
 import dev.kvorum.operator.observe.Observed;
@@ -85,6 +87,7 @@ public final class Ground {
             zones: [{name: zone-a}, {name: zone-b}, {name: zone-c}]
             """;
 
+    private static final String OPEN_QUORUMS = "security: {tls: Optional, anonymous: true}\nbuckets: [{name: default}]";
     private static final int MANY_PASSES = 60;
 
     public final FakeCluster api = new FakeCluster();
@@ -105,7 +108,15 @@ public final class Ground {
     private long sampledMs;
     private ClusterLoop loop = operator();
 
-    /** A fixture whose KVCluster {@code demo} has this spec. */
+    /** A fixture whose KVCluster {@code demo} has exactly this spec, and whose KVUsers are known. */
+    public static Ground withDefaults(String spec) {
+        var ground = new Ground();
+        ground.usersRedis = Optional.of(Set.of());
+        ground.askExactly("demo", "uid-first", spec);
+        return ground;
+    }
+
+    /** A fixture whose KVCluster {@code demo} has this spec. Unless that says otherwise, it is open and has quorums. */
     public static Ground of(String spec) {
         var ground = new Ground();
         ground.ask("uid-first", spec);
@@ -160,6 +171,15 @@ public final class Ground {
     }
 
     private void ask(String name, String uid, String spec) {
+        ObjectNode whole = (ObjectNode) Serialization.unmarshal(OPEN_QUORUMS, JsonNode.class);
+        askExactly(
+                name,
+                uid,
+                whole.setAll((ObjectNode) Serialization.unmarshal(spec, JsonNode.class))
+                        .toString());
+    }
+
+    public void askExactly(String name, String uid, String spec) {
         var cluster = new KVCluster();
         cluster.getMetadata().setNamespace("default");
         cluster.getMetadata().setName(name);
@@ -530,7 +550,8 @@ public final class Ground {
                 announcer,
                 () -> now);
         var actor = new JobActor(calls, calls, sessions, this::write, announcer);
-        made.learnUsersRedisFrom(_ -> usersRedis);
+        made.learnUsersFrom(_ -> usersRedis.map(
+                claimed -> new Advice.Users(claimed, api.all(KVUser.class).findFirst())));
         made.tendBackupsBy((seen, time) -> BackupPass.run(actor, seen, settings.adminPort(), wishes(), time));
         return made;
     }

@@ -30,7 +30,7 @@ class RefusedSpecTest {
             zones: [{name: Zone_A}, {name: zone-b}, {name: zone-c}]
             shards: 17
             replication: {factor: 3, read: most, write: 9}
-            buckets: []
+            buckets: [{name: a}, {name: a}]
             buckets: [{name: default, write: one, conflict: lww}]
             storage: {size: 10 GB}
             config: {dataDir: /tmp}
@@ -80,7 +80,7 @@ class RefusedSpecTest {
                 "resources: {requests: {memory: 2Gi}, limits: {memory: 256Mi}}",
                 "zones: [{name: zone-a}, {name: zone-a}, {name: zone-c}]",
                 "replication: {factor: 3, read: most, write: 9}",
-                "buckets: []",
+                "buckets: [{name: a}, {name: a}]",
                 "shards: 17",
                 "replicas: 1",
                 "storage: {size: 10 GB}",

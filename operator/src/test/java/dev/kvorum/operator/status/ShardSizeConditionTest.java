@@ -21,7 +21,7 @@ class ShardSizeConditionTest {
         assertThat(statusAt(1_240)).isEqualTo("True");
 
         ground.assertCondition(
-                SHARD_TOO_LARGE, "SingleShardOutgrown", "bucket redis holds about 1.2 GB", "shardedRedis: true");
+                SHARD_TOO_LARGE, "SingleShardOutgrown", "bucket redis holds about 1.2 GB", "a new, sharded Redis");
         assertThat(ground.events("Warning")).anyMatch(event -> event.getReason().equals("SingleShardOutgrown"));
         assertThat(ground.condition(READY).status()).isEqualTo("True");
         assertThat(ground.condition(DEGRADED).status()).isEqualTo("False");

@@ -9,6 +9,7 @@ import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.node.NodeReport;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.spec.ClientPolicy;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceStatus;
 import java.net.InetAddress;
@@ -47,6 +48,10 @@ public record ExternalAccess(Observed seen) {
 
     /** What keeps clients from using {@code spec.external}; empty if nothing does, or the spec has none. */
     public Optional<String> obstacle() {
+        ClientPolicy policy = ClientPolicy.of(seen);
+        if (!policy.requiresTls() || policy.anonymous()) {
+            return asked().map(_ -> "set spec.security to {tls: Required, anonymous: false}");
+        }
         if (granted().isEmpty()) {
             String late = String.join(", ", open().isEmpty() ? Delivery.silent(seen) : open());
             return asked().map(_ -> "not every node has confirmed that it requires TLS and authentication"

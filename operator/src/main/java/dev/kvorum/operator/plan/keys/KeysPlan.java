@@ -9,6 +9,7 @@ import dev.kvorum.operator.desired.KeySet;
 import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.observe.PodSeen;
+import dev.kvorum.operator.plan.spec.ClientPolicy;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
@@ -44,11 +45,9 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         }
         var doors = new DoorCertificate(seen, lifetimes, now);
         var supplied = new UserSecrets(seen, now);
-        Security security = Security.of(seen.spec());
         KeySet present =
                 seen.keys().stored().map(set -> PeerKeys.adopted(seen, set)).orElseGet(() -> PeerKeys.first(seen));
-        KeySet next = doors.next(PeerKeys.next(seen, present, now), supplied, pods);
-        next = withRules(next, security, supplied, new ExternalAccess(seen));
+        KeySet next = withRules(doors.next(PeerKeys.next(seen, present, now), supplied, pods), seen, supplied);
         return new KeysPlan(
                 Step.proceed(NAME, new SecretWrites(seen, next).actions()),
                 doors.told(next, Exposure.of(seen, next, supplied.problems())),
@@ -59,8 +58,7 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
 
     /** Whether the node would ignore that the spec closes a door. No cluster is founded on such a node. */
     public static boolean isTooOld(Observed seen, PodSeen pod) {
-        Security security = Security.of(seen.spec());
-        return pod.answer().lacksKeys() && (security.tls() == Security.Tls.REQUIRED || !security.anonymous());
+        return pod.answer().lacksKeys() && !ClientPolicy.of(seen).isOpen();
     }
 
     /**
@@ -71,7 +69,9 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         return takenName(seen)
                         .filter(name -> !name.equals(seen.cluster().adminSecret()))
                         .isPresent()
-                && seen.spec().security() == null
+                && ClientPolicy.of(seen).isOpen()
+                && Security.of(seen.spec()).certificateSecret() == null
+                && Security.of(seen.spec()).clientCaSecret() == null
                 && seen.keys().stored().isEmpty()
                 && seen.claims().stream().noneMatch(ClaimSeen::isSecured);
     }
@@ -92,11 +92,10 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
                 .findFirst();
     }
 
-    private static KeySet withRules(KeySet set, Security security, UserSecrets supplied, ExternalAccess external) {
-        Policy.Tls tls = switch (security.tls()) {
-            case OPTIONAL -> Policy.Tls.OPTIONAL;
-            case REQUIRED -> Policy.Tls.REQUIRED;
-        };
+    private static KeySet withRules(KeySet set, Observed seen, UserSecrets supplied) {
+        Security security = Security.of(seen.spec());
+        ClientPolicy wanted = ClientPolicy.of(seen);
+        var external = new ExternalAccess(seen);
         List<X509Certificate> clientCas = security.clientCaSecret() == null
                 ? List.of()
                 : supplied.clientCas(security.clientCaSecret())
@@ -106,8 +105,8 @@ public record KeysPlan(Step step, Finding finding, Optional<Duration> lookAgain)
         var policy = new Policy(
                 set.policy().accept(),
                 set.policy().use(),
-                isExposed ? Policy.Tls.REQUIRED : tls,
-                !isExposed && security.anonymous(),
+                isExposed || wanted.requiresTls() ? Policy.Tls.REQUIRED : Policy.Tls.OPTIONAL,
+                !isExposed && wanted.anonymous(),
                 external.address(Doors.RESP).orElse(null));
         return set.with(new Keys(policy, set.keys().peers(), set.keys().doors(), clientCas));
     }

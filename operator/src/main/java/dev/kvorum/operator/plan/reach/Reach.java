@@ -1,6 +1,5 @@
 package dev.kvorum.operator.plan.reach;
 
-import dev.kvorum.crds.spec.Security;
 import dev.kvorum.operator.desired.Blueprint;
 import dev.kvorum.operator.desired.ClientService;
 import dev.kvorum.operator.desired.ClusterObjects;
@@ -12,6 +11,7 @@ import dev.kvorum.operator.desired.monitor.ServiceMonitor;
 import dev.kvorum.operator.observe.MonitorLookup;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.keys.ExternalAccess;
+import dev.kvorum.operator.plan.spec.ClientPolicy;
 import dev.kvorum.operator.plan.step.Action;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
@@ -63,7 +63,7 @@ public final class Reach {
      * up to 0.3.0 made it. Users may rely on that for as long as plaintext is allowed.
      */
     private static boolean keepsHttpRouting(Observed seen) {
-        return Security.of(seen.spec()).tls() != Security.Tls.REQUIRED
+        return !ClientPolicy.of(seen).requiresTls()
                 && seen.ownService(seen.cluster().clientService()).stream()
                         .flatMap(service -> service.getSpec().getPorts().stream())
                         .anyMatch(
@@ -110,7 +110,6 @@ public final class Reach {
 
     /** Until the nodes use a peer key, some may be too old for TLS. */
     private static boolean wantsTls(Observed seen) {
-        return Security.of(seen.spec()).tls() == Security.Tls.REQUIRED
-                && seen.keys().usesPeerKey();
+        return ClientPolicy.of(seen).requiresTls() && seen.keys().usesPeerKey();
     }
 }

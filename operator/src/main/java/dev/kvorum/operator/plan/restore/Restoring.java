@@ -1,9 +1,11 @@
 package dev.kvorum.operator.plan.restore;
 
 import dev.kvorum.crds.backup.Restore;
+import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.keys.backup.Times;
 import dev.kvorum.operator.desired.Stamp;
 import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.node.BootstrapDocument.Origin;
 import dev.kvorum.operator.node.LoadOrder;
 import dev.kvorum.operator.node.LoadReport;
@@ -32,6 +34,7 @@ public final class Restoring {
 
     private static final String STEP = "load the backup";
 
+    private final KVClusterSpec spec;
     private final Restore wish;
     private final BootstrapDocument plain;
     private final Stores stores;
@@ -40,6 +43,7 @@ public final class Restoring {
 
     /** For a spec with {@code restore}, when all nodes of the document {@code plain} are empty. */
     public Restoring(Observed seen, BootstrapDocument plain) {
+        this.spec = seen.spec();
         this.wish = Objects.requireNonNull(seen.spec().restore());
         this.plain = plain;
         this.stores = new Stores(seen);
@@ -142,15 +146,17 @@ public final class Restoring {
         return new LoadOrder.Search(searchName, wish.backup(), before, null, ifNone, wish.clusterId(), acceptLoss);
     }
 
-    /** No spec lists the Redis buckets of KVUsers, and the KVUsers may be applied only after the restore. */
+    /** Nodes that are too old to report the settings of buckets still load those of KVUsers, whose names tell them. */
     private BootstrapDocument from(Origin origin) {
-        return plain.from(origin)
-                .with(origin.buckets().stream()
+        List<Bucket> stored = reports()
+                .filter(report -> report.origin() != null)
+                .flatMap(report -> Stream.ofNullable(report.buckets()))
+                .findFirst()
+                .orElseGet(() -> origin.buckets().stream()
                         .filter(UserRedis::isName)
-                        .filter(name -> plain.buckets().stream()
-                                .noneMatch(listed -> listed.name().equals(name)))
                         .map(UserRedis::named)
                         .toList());
+        return Founding.restoring(plain, spec, stored).from(origin);
     }
 
     /** Every loading node reports the origin, so {@code latest} keeps its meaning when its finder restarts. */

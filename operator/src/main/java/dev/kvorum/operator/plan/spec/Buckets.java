@@ -1,5 +1,6 @@
 package dev.kvorum.operator.plan.spec;
 
+import static dev.kvorum.crds.spec.Bucket.DEFAULT;
 import static dev.kvorum.crds.spec.Bucket.PAIR_STANDARD_BYTES;
 
 import dev.kvorum.crds.status.BucketStatus;
@@ -55,15 +56,28 @@ public final class Buckets {
 
     private Buckets() {}
 
+    /** The buckets of the spec. While their database numbers would hide keys, all keep those that they have. */
+    private static List<Bucket> asked(Observed seen) {
+        Map<String, Bucket> held = HeldBuckets.of(seen);
+        List<Bucket> asked = Founding.buckets(seen.spec(), held.values());
+        return DatabaseMoves.finding(seen).isEmpty()
+                ? asked
+                : asked.stream()
+                        .map(bucket -> bucket.withDatabase(Optional.ofNullable(held.get(bucket.name()))
+                                .map(Bucket::database)
+                                .orElse(null)))
+                        .toList();
+    }
+
     /**
      * Buckets of the spec that the running cluster does not have yet. Empty before the nodes have formed a cluster,
      * because the first buckets are created together with it.
      */
     public static List<Bucket> fresh(Observed seen) {
-        Map<String, Bucket> held = held(seen);
+        Map<String, Bucket> held = HeldBuckets.of(seen);
         return held.isEmpty()
                 ? List.of()
-                : Founding.buckets(seen.spec()).stream()
+                : asked(seen).stream()
                         .filter(bucket -> !held.containsKey(bucket.name()))
                         .map(bucket ->
                                 bucket.awaitedLevel() > 0 && isTaken(bucket, held) ? bucket.withoutDatabase() : bucket)
@@ -93,16 +107,16 @@ public final class Buckets {
      * lowered, because values that were written before are on too few replicas for a higher one.
      */
     public static List<Bucket> altered(Observed seen) {
-        Map<String, Bucket> held = held(seen);
+        Map<String, Bucket> held = HeldBuckets.of(seen);
         int factor = seen.ring().map(RingReport::factor).orElse(0);
-        Stream<Bucket> listed = Founding.buckets(seen.spec()).stream()
+        Stream<Bucket> listed = asked(seen).stream()
                 .filter(asked -> held.containsKey(asked.name()) && canBecome(held.get(asked.name()), asked, factor))
                 .map(asked -> mustLetGo(asked, held) ? asked.withoutDatabase() : asked);
         // A bucket that has left the spec keeps its database number only until a listed one asks for it. One that
         // awaits a level must exist first: while old nodes refuse it, anonymous clients would write to bucket default.
         Stream<Bucket> yielding = held.values().stream()
                 .filter(bucket -> !isListed(seen, bucket) && bucket.database() != null)
-                .filter(bucket -> Founding.buckets(seen.spec()).stream()
+                .filter(bucket -> asked(seen).stream()
                         .filter(asked -> asked.awaitedLevel() == 0 || isHeldAsAsked(asked, held))
                         .anyMatch(asked -> Objects.equals(asked.database(), bucket.database())))
                 .map(Bucket::withoutDatabase);
@@ -110,7 +124,9 @@ public final class Buckets {
     }
 
     private static boolean isListed(Observed seen, Bucket bucket) {
-        return seen.spec().allBuckets().stream().anyMatch(asked -> asked.name().equals(bucket.name()));
+        return bucket.name().equals(DEFAULT)
+                || seen.spec().allBuckets().stream()
+                        .anyMatch(asked -> asked.name().equals(bucket.name()));
     }
 
     private static boolean isHeldAsAsked(Bucket asked, Map<String, Bucket> held) {
@@ -131,11 +147,11 @@ public final class Buckets {
 
     /** The buckets that the nodes hold, by name, with those of KVUsers last; empty while no node reports any. */
     public static List<BucketStatus> statuses(Observed seen) {
-        List<String> ids = newest(seen)
+        List<String> ids = HeldBuckets.newest(seen)
                 .flatMap(report -> report.bucketIds().stream())
                 .distinct()
                 .toList();
-        return held(seen).values().stream()
+        return HeldBuckets.of(seen).values().stream()
                 .sorted(Comparator.comparing(bucket -> UserRedis.isName(bucket.name()) && !isListed(seen, bucket)))
                 .map(bucket -> new BucketStatus(
                         bucket.name(),
@@ -249,9 +265,9 @@ public final class Buckets {
      */
     public static List<String> fixed(Observed seen) {
         List<String> altered = altered(seen).stream().map(Bucket::name).toList();
-        Map<String, Bucket> asked = Founding.buckets(seen.spec()).stream()
+        Map<String, Bucket> asked = asked(seen).stream()
                 .collect(Collectors.toMap(Bucket::name, bucket -> bucket, (first, twice) -> first, TreeMap::new));
-        return held(seen).values().stream()
+        return HeldBuckets.of(seen).values().stream()
                 .filter(bucket -> !altered.contains(bucket.name()))
                 .flatMap(bucket -> asked.containsKey(bucket.name())
                         ? difference(bucket, asked.get(bucket.name()))
@@ -274,21 +290,5 @@ public final class Buckets {
      */
     private static String word(Function<Bucket, Object> setting, Bucket bucket) {
         return String.valueOf(setting.apply(bucket));
-    }
-
-    /**
-     * The buckets that the nodes hold, by name. The newest reports are combined, because some nodes may not know
-     * a new bucket yet.
-     */
-    private static Map<String, Bucket> held(Observed seen) {
-        return newest(seen)
-                .flatMap(report -> report.buckets().stream())
-                .collect(Collectors.toMap(Bucket::name, bucket -> bucket, (first, same) -> first, TreeMap::new));
-    }
-
-    /** A deletion raises the epoch, so a node with a lower one may still report a deleted bucket. */
-    private static Stream<NodeReport> newest(Observed seen) {
-        long epoch = seen.reports().mapToLong(NodeReport::epoch).max().orElse(0);
-        return seen.reports().filter(report -> report.epoch() == epoch);
     }
 }

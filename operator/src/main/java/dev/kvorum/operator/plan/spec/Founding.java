@@ -14,11 +14,13 @@ import dev.kvorum.operator.node.RingReport;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.Quantity;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the bootstrap document from the spec and the ids that the nodes report. */
@@ -67,16 +69,64 @@ public final class Founding {
     }
 
     /**
-     * The spec's buckets in the format of the nodes' admin API. A bucket without a read or write quorum of its own gets
-     * that of the whole cluster, except in leader mode.
+     * The buckets of a new cluster in the format of the nodes' admin API. An unlisted {@code default} is its Redis,
+     * unless the spec leads Redis clients to other buckets.
      */
     static List<BootstrapDocument.Bucket> buckets(KVClusterSpec spec) {
-        return spec.allBuckets().stream()
-                .map(bucket -> bucket(
-                        bucket,
-                        level(bucket.read(), spec.replication().read()),
-                        level(bucket.write(), spec.replication().write())))
-                .toList();
+        boolean hasNumbers = spec.allBuckets().stream().anyMatch(bucket -> bucket.database() != null);
+        Bucket first = hasNumbers ? Bucket.quorumNamed(Bucket.DEFAULT) : Bucket.shardedRedisNamed(Bucket.DEFAULT);
+        return buckets(spec, List.of(bucket(first, spec)));
+    }
+
+    /**
+     * The buckets that the spec asks of a cluster that has these. An unlisted {@code default} stays as it is, except
+     * that it follows {@code spec.replication}.
+     */
+    static List<BootstrapDocument.Bucket> buckets(KVClusterSpec spec, Collection<BootstrapDocument.Bucket> held) {
+        List<BootstrapDocument.Bucket> listed =
+                spec.allBuckets().stream().map(bucket -> bucket(bucket, spec)).toList();
+        Stream<BootstrapDocument.Bucket> implied = held.stream()
+                .filter(bucket -> bucket.name().equals(Bucket.DEFAULT) && !lists(spec, Bucket.DEFAULT))
+                .map(bucket -> bucket.yieldingTo(listed))
+                .map(bucket -> bucket.mode().equals(word(Bucket.Mode.LEADER))
+                        ? bucket
+                        : bucket.withLevels(
+                                spec.replication().read().getValue(),
+                                spec.replication().write().getValue()));
+        return Stream.concat(implied, listed.stream()).toList();
+    }
+
+    /**
+     * The document with the buckets of a backup. They have their stored settings unless the spec lists them, so that
+     * the manifest of a lost cluster need not repeat them.
+     */
+    public static BootstrapDocument restoring(
+            BootstrapDocument plain, KVClusterSpec spec, List<BootstrapDocument.Bucket> stored) {
+        boolean hasDefault = stored.stream().anyMatch(bucket -> bucket.name().equals(Bucket.DEFAULT));
+        List<BootstrapDocument.Bucket> asked = hasDefault ? buckets(spec, stored) : plain.buckets();
+        Stream<BootstrapDocument.Bucket> unlisted = stored.stream()
+                .filter(bucket -> !bucket.name().equals(Bucket.DEFAULT) && !lists(spec, bucket.name()))
+                .map(bucket -> bucket.yieldingTo(asked))
+                .map(bucket -> bucket.withLevels(
+                        fitting(bucket.read(), plain.factor()), fitting(bucket.write(), plain.factor())));
+        return plain.with(Stream.concat(asked.stream(), unlisted).toList());
+    }
+
+    /** The restored cluster may have fewer replicas than a stored number asks for. */
+    private static Object fitting(Object level, int factor) {
+        return Levels.replicas(level, factor).orElse(0) > factor ? "all" : level;
+    }
+
+    private static boolean lists(KVClusterSpec spec, String name) {
+        return spec.allBuckets().stream().anyMatch(bucket -> bucket.name().equals(name));
+    }
+
+    /** A bucket without a read or write quorum of its own gets that of the whole cluster, except in leader mode. */
+    private static BootstrapDocument.Bucket bucket(Bucket bucket, KVClusterSpec spec) {
+        return bucket(
+                bucket,
+                level(bucket.read(), spec.replication().read()),
+                level(bucket.write(), spec.replication().write()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.kvorum.operator.plan.step;
 
+import dev.kvorum.crds.KVUser;
 import dev.kvorum.operator.desired.monitor.ServiceMonitor;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.LoadOrder;
@@ -30,11 +31,13 @@ public sealed interface Action {
     default boolean isDispensable() {
         HasMetadata written = switch (this) {
             case Create create -> create.object();
+            case CreateUser create -> create.user();
             case Repair repair -> repair.object();
             case Remove remove -> remove.object();
             default -> null;
         };
         return written instanceof ServiceMonitor
+                || written instanceof KVUser
                 || (written instanceof Service
                         && !written.getMetadata().getName().endsWith("-nodes"));
     }
@@ -44,6 +47,9 @@ public sealed interface Action {
      * its fields are not overwritten.
      */
     record Create(HasMetadata object) implements Action {}
+
+    /** Creates a KVUser, unless its name has been taken since the observation. */
+    record CreateUser(KVUser user) implements Action {}
 
     /** Creates a Secret. That of the nodes' admin API also gets a new random token. */
     record CreateSecret(Secret object, Map<Reason, String> changes) implements Action {

@@ -77,7 +77,9 @@ public enum Reason {
     OPERATOR_CHANGED(
             "This operator version has a newer pod template. Pods get it with the next change that restarts them."),
     BUCKETS_FIXED("The spec changes an immutable bucket setting, which stays as it is."),
-    BUCKETS_WAIT("A bucket with redis or crossSlot is created as soon as all nodes run a release that supports it."),
+    BUCKETS_WAIT("A bucket waits for nodes of a release that supports it, or a database number for their answer."),
+    KEYS_ELSEWHERE("The spec would put an empty bucket in the place of one with keys, so no database number changes."),
+    USER_WAITS("The KVUser that the operator generates for a cluster is not ready."),
     BUCKETS_UNLISTED(
             "A bucket was removed from the spec or has lost its KVUser, and keeps its data until you delete it."
                     + " Ready is not affected."),
@@ -178,7 +180,7 @@ public enum Reason {
         return switch (this) {
             case ROLLING, SETTINGS_WAIT, INVALID_SPEC, TEMPLATE_CHANGED, BUCKETS_FIXED, BUCKETS_WAIT -> true;
             case VOLUMES_GROWING, VOLUME_CANNOT_GROW -> true;
-            case EXTERNAL_WAITS, RESTORE_BLOCKED -> true;
+            case EXTERNAL_WAITS, RESTORE_BLOCKED, KEYS_ELSEWHERE, USER_WAITS -> true;
             default -> isOfTheRing();
         };
     }

@@ -98,7 +98,7 @@ class ExternalAccessTest {
     void doorsOpenOnlyOnceTheBalancerIsGone() throws CertificateParsingException {
         ground.apply(CLOSED + NAMED);
         ground.beginDeletion(Service.class, SERVICE);
-        ground.apply("security: null\nexternal: null");
+        ground.apply("security: {tls: Optional, anonymous: true}\nexternal: null");
         assertThat(ground.keys().policy().text()).endsWith("tls: Required, anonymous: false}\n");
 
         ground.api.delete(Service.class, SERVICE);

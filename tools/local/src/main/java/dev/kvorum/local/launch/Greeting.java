@@ -14,9 +14,10 @@ final class Greeting {
 
     private Greeting() {}
 
-    static void print(Home home, JsonNode cluster, List<String> addresses, String elapsed) {
-        boolean needsTls = cluster.at("/spec/security/tls").asText().equals("Required");
-        boolean isClosed = needsTls || !cluster.at("/spec/security/anonymous").asBoolean(true);
+    /** The policy and the buckets come from the report of a node, because the spec may be silent about them. */
+    static void print(Home home, JsonNode cluster, JsonNode report, List<String> addresses, String elapsed) {
+        boolean needsTls = report.at("/keys/tls").asText().equals("Required");
+        boolean isClosed = needsTls || !report.at("/keys/anonymous").asBoolean(true);
         System.out.printf(
                 """
                 KVCluster %s is Ready: %d nodes, %s.
@@ -35,7 +36,7 @@ final class Greeting {
                 each(addresses, (needsTls ? "https://%s:" : "http://%s:") + HTTP),
                 each(addresses, "%s:" + RESP),
                 home.kubeconfig(),
-                isClosed ? WITH_LOGIN : withoutLogin(addresses.getFirst(), HTTP, RESP, firstDatabase(cluster)));
+                isClosed ? WITH_LOGIN : withoutLogin(addresses.getFirst(), HTTP, RESP, firstDatabase(report)));
     }
 
     static String withoutLogin(String address, int httpPort, int respPort, String bucket) {
@@ -43,15 +44,13 @@ final class Greeting {
                 .formatted(address, httpPort, bucket, address, respPort);
     }
 
-    private static String firstDatabase(JsonNode cluster) {
-        for (JsonNode bucket : cluster.at("/spec/buckets")) {
+    private static String firstDatabase(JsonNode report) {
+        for (JsonNode bucket : report.path("buckets")) {
             if (bucket.path("database").asInt(-1) == 0) {
                 return bucket.path("name").asText();
             }
         }
-        boolean hasRedis = cluster.at("/spec/redis").asBoolean()
-                || cluster.at("/spec/shardedRedis").asBoolean();
-        return hasRedis ? "redis" : "default";
+        return "default";
     }
 
     private static String each(List<String> addresses, String form) {

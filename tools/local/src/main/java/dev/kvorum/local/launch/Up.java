@@ -32,6 +32,9 @@ final class Up {
     private final Patience patience = new Patience(System::nanoTime);
     private final Endings endings = new Endings();
 
+    /** A KVCluster that is Ready, and the report of one of its nodes. */
+    private record Ready(JsonNode cluster, JsonNode report) {}
+
     Up(Home home, @Nullable Manifest given) {
         this.given = given;
         this.home = home;
@@ -49,9 +52,9 @@ final class Up {
         awaitApi(started);
         progress.done("API server at http://127.0.0.1:" + home.port());
         apply();
-        JsonNode cluster = awaitReady(started);
+        Ready ready = awaitReady(started);
         progress.clear();
-        Greeting.print(home, cluster, addresses(cluster), progress.elapsedText());
+        Greeting.print(home, ready.cluster, ready.report, addresses(ready.cluster), progress.elapsedText());
         return 0;
     }
 
@@ -106,7 +109,7 @@ final class Up {
         }
     }
 
-    private JsonNode awaitReady(@Nullable Process started) throws IOException, InterruptedException {
+    private Ready awaitReady(@Nullable Process started) throws IOException, InterruptedException {
         while (true) {
             requireAlive(started);
             List<JsonNode> pods = api.list("/api/v1/pods");
@@ -118,22 +121,24 @@ final class Up {
                     .orElseGet(clusters::getFirst);
             patience.noteCluster(cluster, pods);
             boolean operatorReady = tellProgress(pods);
-            if (operatorReady && isReady(cluster, pods) && hasBuckets(cluster)) {
-                return cluster;
+            Optional<JsonNode> report =
+                    operatorReady && isReady(cluster, pods) ? servingReport(cluster) : Optional.empty();
+            if (report.isPresent()) {
+                return new Ready(cluster, report.get());
             }
             requireHope(pods, cluster);
             pause("waiting for KVCluster " + Meta.name(cluster) + " to be Ready");
         }
     }
 
-    private boolean hasBuckets(JsonNode cluster) {
+    /** The report of a node, once all serve the buckets of the manifest. */
+    private Optional<JsonNode> servingReport(JsonNode cluster) {
         Manifest manifest = given;
         Predicate<Resources> isMeant = each ->
                 each.name().equals(Meta.name(cluster)) && each.namespace().equals(Meta.namespace(cluster));
-        return manifest == null
-                || NodeReports.of(home, isMeant)
-                        .filter(reports -> reports.stream().allMatch(manifest::isInForce))
-                        .isPresent();
+        return NodeReports.of(home, isMeant)
+                .filter(reports -> manifest == null || reports.stream().allMatch(manifest::isInForce))
+                .flatMap(reports -> reports.stream().findFirst());
     }
 
     private boolean tellProgress(List<JsonNode> pods) throws InterruptedException {
@@ -186,6 +191,13 @@ final class Up {
     }
 
     private void requireHope(List<JsonNode> pods, JsonNode cluster) {
+        for (JsonNode condition : cluster.at("/status/conditions")) {
+            if (Json.text(condition, "reason").equals("KeysElsewhere")
+                    && condition.path("observedGeneration").equals(cluster.at("/metadata/generation"))) {
+                throw new FailedException(
+                        Json.text(condition, "message") + ", or delete all data with ./kvorum down --purge");
+            }
+        }
         for (JsonNode pod : pods) {
             Optional<String> why = isOf(cluster, pod) ? endings.hopeless(pod) : Optional.empty();
             if (why.isPresent()) {

@@ -35,8 +35,9 @@ class ManifestTest {
     }
 
     @Test
-    void theShardedExampleAwaitsItsRedisAndRefusesASingleShard() throws Exception {
-        Manifest manifest = Manifest.read(Path.of("../../examples/sharded.yaml"));
+    void shardedRedisAwaitsItsBucketAndRefusesASingleShard(@TempDir Path directory) throws Exception {
+        Manifest manifest = Manifest.read(
+                Files.writeString(directory.resolve("some.yaml"), "kind: KVCluster\nspec: {shardedRedis: true}"));
         assertThat(manifest.isInForce(Json.parseObject("{\"buckets\":[]}"))).isFalse();
         assertThat(manifest.isInForce(Json.parseObject(HELD.replace("oneSlot", "crossSlot"))))
                 .isTrue();

@@ -1,0 +1,100 @@
+package dev.kvorum.operator.plan.spec;
+
+import dev.kvorum.crds.KVUser;
+import dev.kvorum.crds.spec.Security;
+import dev.kvorum.crds.spec.Storage;
+import dev.kvorum.crds.status.Condition;
+import dev.kvorum.crds.user.KVUserSpec;
+import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.observe.Advice;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.step.Action;
+import dev.kvorum.operator.plan.step.ConditionType;
+import dev.kvorum.operator.plan.step.Finding;
+import dev.kvorum.operator.plan.step.Reason;
+import dev.kvorum.operator.plan.step.Step;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The KVUser that lets an application into a cluster which is closed only by default. The operator creates it and never
+ * changes it, so that its owner can. It lives as long as the volumes, because it may since lead to another bucket.
+ */
+public final class FirstUser {
+
+    private FirstUser() {}
+
+    public static Step step(Observed seen) {
+        boolean isMissing =
+                wanted(seen).filter(users -> users.first().isEmpty()).isPresent();
+        return Step.proceed(
+                "create the first user",
+                DatabaseMoves.first(HeldBuckets.of(seen)).filter(_ -> isMissing).stream()
+                        .<Action>map(bucket -> new Action.CreateUser(user(seen, bucket.name())))
+                        .toList());
+    }
+
+    /** Keeps a cluster from becoming Ready before its Secret works. A later change of the user leaves it Ready. */
+    public static Optional<Finding> finding(Observed seen) {
+        boolean wasReady = Stream.ofNullable(seen.status())
+                .flatMap(status -> ready(status.conditions()).stream())
+                .anyMatch(FirstUser::isTrue);
+        return wanted(seen)
+                .filter(_ -> !wasReady && !HeldBuckets.of(seen).isEmpty())
+                .flatMap(users -> users.first()
+                        .map(user -> obstacle(seen.cluster(), user))
+                        .orElseGet(() -> Optional.of("it does not exist yet")))
+                .map(why -> new Finding(
+                        ConditionType.UPDATE_AVAILABLE,
+                        Reason.USER_WAITS,
+                        "waiting for the KVUser " + seen.cluster().firstUser() + ": " + why));
+    }
+
+    private static Optional<String> obstacle(ClusterRef cluster, KVUser user) {
+        KVUserSpec.Cluster named = user.getSpec().cluster();
+        String namespace = Objects.requireNonNullElse(named.namespace(), cluster.namespace());
+        if (!named.name().equals(cluster.name()) || !namespace.equals(cluster.namespace())) {
+            return Optional.of("it belongs to another cluster; set spec.security.anonymous to false, and"
+                    + " create a KVUser with another name");
+        }
+        Optional<Condition> ready = Optional.ofNullable(user.getStatus()).flatMap(status -> ready(status.conditions()));
+        return ready.filter(FirstUser::isTrue).isPresent()
+                ? Optional.empty()
+                : Optional.of(ready.map(Condition::message).orElse("it has no password yet"));
+    }
+
+    /** The KVUsers, if they are known and are to include a first one. */
+    private static Optional<Advice.Users> wanted(Observed seen) {
+        return seen.advice()
+                .users()
+                .filter(_ -> Security.of(seen.spec()).anonymous() == null
+                        && !ClientPolicy.of(seen).anonymous());
+    }
+
+    private static KVUser user(Observed seen, String bucket) {
+        ClusterRef cluster = seen.cluster();
+        var user = new KVUser();
+        user.getMetadata().setNamespace(cluster.namespace());
+        user.getMetadata().setName(cluster.firstUser());
+        user.getMetadata().setLabels(cluster.labelsOfClaims());
+        if (seen.spec().storage().whenDeleted() == Storage.Policy.DELETE) {
+            user.getMetadata().setOwnerReferences(List.of(cluster.owner()));
+        }
+        var named = new KVUserSpec.Cluster(cluster.name(), null);
+        var password = new KVUserSpec.Password(null, KVUserSpec.Password.OVERLAP);
+        user.setSpec(new KVUserSpec(named, bucket, false, false, null, KVUserSpec.Admin.NONE, null, password, null));
+        return user;
+    }
+
+    private static Optional<Condition> ready(List<Condition> conditions) {
+        return conditions.stream()
+                .filter(condition -> condition.type().equals(ConditionType.READY.word()))
+                .findFirst();
+    }
+
+    private static boolean isTrue(Condition condition) {
+        return condition.status().equals("True");
+    }
+}
