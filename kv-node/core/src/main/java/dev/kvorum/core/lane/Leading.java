@@ -123,6 +123,12 @@ public interface Leading {
 
         /** Keeps transactions across slots from changing the shard, for at most so long (rule T14). */
         Closing close(int maxMs);
+
+        /** Lets the further writes of clients to the bucket of this number wait, until {@link #releaseWrites}. */
+        void holdWrites(int bucket);
+
+        /** Does nothing unless writes are held. */
+        void releaseWrites();
     }
 
     /** The time for which a shard is closed to transactions across slots. */

@@ -76,6 +76,7 @@ final class Leader implements Leading.Publisher {
         if (journal.serves()) {
             // Transactions get the room first, because they hold locks in other shards.
             transactions.resume();
+            requests.runReleased();
             briefRuns.runWhileRoomLasts();
             longRuns.resume();
             clears.resume();
@@ -129,6 +130,16 @@ final class Leader implements Leading.Publisher {
     @Override
     public Leading.Closing close(int maxMs) {
         return transactions.close(maxMs);
+    }
+
+    @Override
+    public void holdWrites(int bucket) {
+        requests.holdWrites(bucket);
+    }
+
+    @Override
+    public void releaseWrites() {
+        requests.releaseWrites();
     }
 
     /** Decides which part runs a request. */

@@ -104,6 +104,7 @@ final class Cut {
             end(Refused.REOPENED);
         }
         if (stage == Stage.DRAINING && Objects.requireNonNull(closing).isDrained()) {
+            holdWrites();
             await(Stage.DRAINED);
         }
         if (stage == Stage.PAUSING && (publisher == null || publisher.isIdle())) {
@@ -111,6 +112,13 @@ final class Cut {
             wallMs = here.wallMs();
             horizonMs = horizonMs();
             here.emit(new ReplicationEffect.Pin(id, order.shard(), order.slots()));
+        }
+    }
+
+    /** Otherwise a shard that pauses late could show a write that has followed one which another shard lacks. */
+    private void holdWrites() {
+        if (order.isExport()) {
+            Objects.requireNonNull(publisher).holdWrites(order.exported());
         }
     }
 
@@ -148,6 +156,7 @@ final class Cut {
         if (closing != null) {
             closing.reopen();
             closing = null;
+            Objects.requireNonNull(publisher).releaseWrites();
         }
     }
 

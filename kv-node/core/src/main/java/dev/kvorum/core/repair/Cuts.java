@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/** The cuts that one lane is taking for a backup, at most one of each shard. */
+/** The cuts that one lane is taking, at most one of each shard. That of an export never displaces another. */
 final class Cuts {
     private final LaneState here;
     private final LocalObjects objects;
@@ -27,6 +27,11 @@ final class Cuts {
 
     void onAsked(CutAsked asked) {
         CutOrder order = asked.order();
+        Cut former = byShard.get(order.shard());
+        if (order.isExport() && former != null && !former.hasEnded()) {
+            here.emit(new ReplicationEffect.CutEnded(asked.id(), Refused.INTERRUPTED));
+            return;
+        }
         interrupt(order.shard());
         if (!here.serves() || !knows(order)) {
             here.emit(new ReplicationEffect.CutEnded(asked.id(), Refused.INTERRUPTED));

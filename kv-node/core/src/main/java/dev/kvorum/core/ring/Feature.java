@@ -122,7 +122,9 @@ public enum Feature {
     /** A recovery by force skips the numbers that forgotten buckets and users may have had. */
     SKIPPED_NUMBERS(23),
     /** A bucket may be marked as created for a user, which keeps anonymous clients out of it. */
-    PRIVATE_BUCKETS(23);
+    PRIVATE_BUCKETS(23),
+    /** Nodes pin cuts for an export, and read from them. It is enough that all nodes support this level. */
+    SNAPSHOTS(23);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 23;

@@ -169,6 +169,56 @@ class CutsTest {
         assertThat(results).containsExactly(Refused.REOPENED);
     }
 
+    @Test
+    void exportHoldsWritesButNotReadsUntilItsPauseAndThenKeepsThemOutOfThePin() {
+        ThreeLanes nodes = drainedForExport();
+        long write = nodes.submit(1, KEY, new Operation.Add(1));
+        assertThat(nodes.reply(nodes.submit(1, KEY, new Operation.Read()))).isInstanceOf(ClientReply.Value.class);
+        nodes.run(500);
+        assertThat(nodes.isAnswered(write)).isFalse();
+
+        resume(nodes);
+
+        assertThat(nodes.reply(write)).isInstanceOf(ClientReply.Written.class);
+        assertThat(nodes.disks).allMatch(disk -> disk.objects.isEmpty());
+        assertThat(extentAfterPin(nodes, 0)).isEqualTo(Extent.WHOLE);
+    }
+
+    @Test
+    void heldWritesSucceedWhenTheExportNeverGoesOn() {
+        ThreeLanes nodes = drainedForExport();
+        long write = nodes.submit(1, KEY, new Operation.Add(1));
+        nodes.run(1_100);
+
+        assertThat(results).containsExactly(Refused.REOPENED);
+        assertThat(nodes.reply(write)).isInstanceOf(ClientReply.Written.class);
+    }
+
+    @Test
+    void backupDisplacesTheCutOfAnExportButNotTheOtherWayRound() {
+        ThreeLanes nodes = drainedForExport();
+        ask(nodes, 0, 2, Extent.WHOLE);
+        write(nodes, KEY);
+        askForExport(nodes);
+
+        assertThat(results).containsExactly(Refused.INTERRUPTED, Refused.INTERRUPTED);
+        assertThat(extentAfterPin(nodes, 0)).isEqualTo(Extent.WHOLE);
+    }
+
+    private ThreeLanes drainedForExport() {
+        ThreeLanes nodes = cluster(ThreeLanes.LED);
+        askForExport(nodes);
+        nodes.run(3_000);
+        resume(nodes);
+        assertThat(waits).isEqualTo(2);
+        return nodes;
+    }
+
+    private void askForExport(ThreeLanes nodes) {
+        var order = new CutOrder(SHARD, SlotRange.of(RING, SHARD), 1, 2, Extent.WHOLE, 1_000, false, KEY.baseBucket());
+        nodes.tell(0, new ReplicationInput.CutAsked(++lastId, order));
+    }
+
     private ThreeLanes drained() {
         ThreeLanes nodes = cluster(ThreeLanes.LED);
         var order = new CutOrder(SHARD, SlotRange.of(RING, SHARD), 1, 2, Extent.WHOLE, 1_000);

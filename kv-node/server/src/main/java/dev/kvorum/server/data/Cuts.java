@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Gets a backup its cuts from the lanes of this node. For any thread. */
+/** Gets a backup or an export its cuts from the lanes of this node. For any thread. */
 public record Cuts(List<Loop> loops, Lanes lanes) {
 
     /**

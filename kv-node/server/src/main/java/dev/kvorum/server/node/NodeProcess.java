@@ -159,7 +159,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
         this.ownCluster = new OwnCluster(config, contexts.control(), control, this, processEnd);
-        var work = new StoreWork(this, this::store, new Cuts(loops, lanes), new JobPace(background));
+        var work = new StoreWork(this, this::store, cuts(), new JobPace(background));
         this.jobs = new JobShell(
                 contexts.control(),
                 config.doors().keyring(),
@@ -180,6 +180,10 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     /** The event loops that serve clients and replicate data, in order. */
     List<Loop> loops() {
         return loops;
+    }
+
+    Cuts cuts() {
+        return new Cuts(loops, lanes);
     }
 
     /** Whether this node belongs to a cluster, and its part in the authority. */

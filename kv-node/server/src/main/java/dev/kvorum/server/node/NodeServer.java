@@ -15,6 +15,7 @@ import dev.kvorum.server.resp.RespDoor;
 import dev.kvorum.server.resp.RespDoors;
 import dev.kvorum.server.resp.tools.Tools;
 import dev.kvorum.server.resp.tools.stats.NodeFigures;
+import dev.kvorum.server.snapshot.HeldSnapshots;
 import dev.kvorum.server.thread.Clock;
 import dev.kvorum.server.thread.Contexts;
 import dev.kvorum.server.thread.Workers;
@@ -96,6 +97,7 @@ public final class NodeServer {
                 () -> process.loops().stream().mapToLong(Loop::cacheBytes).sum());
         this.tools = new Tools(
                 process, contexts.data().getLast(), process.ownCluster().peers(), store);
+        tools.snapshots.holdIn(new HeldSnapshots(contexts.data().getLast(), process, process.cuts())::answer);
         this.adminDoor = new AdminDoor(
                 vertx,
                 config,

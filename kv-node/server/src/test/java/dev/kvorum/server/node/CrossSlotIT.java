@@ -12,6 +12,8 @@ import dev.kvorum.testkit.RedisTalk;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -31,7 +33,7 @@ class CrossSlotIT extends OnRealNodes {
         nodes.foundAll();
         nodes.awaitLinked();
         nodes.awaitFirstHomes();
-        nodes.awaitFeature(Feature.LISTING_ACROSS_SLOTS);
+        nodes.awaitFeature(Feature.SNAPSHOTS);
 
         commandsOnTheWholeBucketKeepTheirPlace();
         transactionsWatchAnyKeys();
@@ -41,6 +43,8 @@ class CrossSlotIT extends OnRealNodes {
         largeStringsTravelBetweenSlots();
         aLargeListIsRenamedInParts();
         anAtomicBatchHasNoVersionsForItsChanges();
+        snapshotsAreFewAndEndWithTheirConnections();
+        aSnapshotOutlastsWritesButNotItsNode();
     }
 
     private void commandsOnTheWholeBucketKeepTheirPlace() {
@@ -113,6 +117,35 @@ class CrossSlotIT extends OnRealNodes {
         ask(0, "RPUSH events" + (" " + element).repeat(90) + " last");
         assertThat(ask(1, "RENAME events draining;EXISTS events;LINDEX draining 45;LLEN draining;DEL draining"))
                 .containsExactly("+OK", ":0", "$100000 " + element, ":91", ":1");
+    }
+
+    private void snapshotsAreFewAndEndWithTheirConnections() throws IOException {
+        List<SnapshotClient> four = new ArrayList<>();
+        try (var fifth = new SnapshotClient(nodes.host(0))) {
+            for (int i = 0; i < 4; i++) {
+                four.add(new SnapshotClient(nodes.host(i % 3)));
+                four.getLast().take("k");
+            }
+            assertThat(fifth.attempt("k")).startsWith("-ERR snapshot_refused").contains("too many snapshots");
+            four.removeLast().close();
+            fifth.take("k");
+        } finally {
+            four.forEach(SnapshotClient::close);
+        }
+    }
+
+    private void aSnapshotOutlastsWritesButNotItsNode() throws Exception {
+        try (var reader = new SnapshotClient(nodes.host(0))) {
+            ask(1, "MSET k{a} 1 k{b} 2 k{c} 3 k{d} 4");
+            reader.take("k");
+            ask(2, "MSET k{a} 5 k{b} 6 k{e} 7;DEL k{c};FLUSHALL");
+            assertThat(reader.strings()).containsExactlyInAnyOrder("k{a}=1", "k{b}=2", "k{c}=3", "k{d}=4");
+
+            reader.take("k");
+            nodes.restart(1);
+            nodes.awaitLinked();
+            assertThat(reader.strings().getLast()).startsWith("-ERR snapshot_lost");
+        }
     }
 
     private void anAtomicBatchHasNoVersionsForItsChanges() {

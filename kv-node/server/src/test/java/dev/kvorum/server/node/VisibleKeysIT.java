@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.server.door.FakeUsers;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +37,7 @@ class VisibleKeysIT extends OnRealNodes {
         sees("all", keys("a", "b", "c"));
         sees("some", keys("a", "c"));
         sees("other", keys("ax"));
+        aSnapshotShowsNoMoreThanTheUserMayReadNow();
         LoopbackNodes.awaitTrue(
                 "the node shows its clients",
                 () -> admin.get(0, "node").getJsonObject("clients").getInteger("plain") > 0);
@@ -53,6 +55,25 @@ class VisibleKeysIT extends OnRealNodes {
         LoopbackNodes.awaitTrue(
                 "INFO shows " + line,
                 () -> ask(user, 0, ENDPOINT_PORT, "INFO keyspace").contains(line));
+    }
+
+    private void aSnapshotShowsNoMoreThanTheUserMayReadNow() throws IOException {
+        try (var reader = new SnapshotClient(nodes.host(1))) {
+            reader.ask("AUTH " + FakeUsers.password("some"));
+            reader.take("{t}");
+            assertThat(reader.strings())
+                    .containsExactlyInAnyOrderElementsOf(
+                            keys("a", "c").stream().map(key -> key + "=v").toList());
+            assertThat(reader.ask("KV.SNAPSHOT READ 0 STRLEN {t}a1").head()).isEqualTo(":1");
+            assertThat(reader.ask("KV.SNAPSHOT READ 0 STRLEN {t}b1").head()).startsWith("-NOPERM");
+            assertThat(reader.ask("KV.SNAPSHOT READ 0 XINFO STREAM {t}b1").head())
+                    .startsWith("-NOPERM");
+            assertThat(reader.ask("KV.SNAPSHOT READ 0 DEL {t}a1").head()).startsWith("-ERR syntax error");
+
+            reader.ask("AUTH " + FakeUsers.password("other"));
+            reader.ask("KV.BUCKET default");
+            assertThat(reader.ask("KV.SNAPSHOT READ 0 STRLEN {t}a1").head()).startsWith("-ERR snapshot_lost");
+        }
     }
 
     private int sumOfHomes(String user, String count) {

@@ -130,6 +130,61 @@ public final class SlotExport implements AutoCloseable {
         return step;
     }
 
+    /**
+     * Moves to the first key at or after this place, and returns it; null behind the last. Like the next two methods,
+     * it excludes reading the stream, and throws if the export is closed or the store damaged.
+     */
+    public synchronized @Nullable Key seek(int slot, int bucket, byte[] name) throws IOException {
+        opened().seek(StoredKey.of(slot, bucket, name));
+        return presentKey();
+    }
+
+    /** Moves on by one key. */
+    public synchronized @Nullable Key nextKey() throws IOException {
+        opened().next();
+        return presentKey();
+    }
+
+    /** The object of the key that was last returned. */
+    public synchronized KvObject object() throws IOException {
+        try {
+            byte[] stored = opened().value();
+            if (!KvObject.isIntact(stored)) {
+                parts.damages().meet(RocksErrors.damagedObject(opened().key()));
+                throw new IOException("an object is damaged");
+            }
+            return KvObject.decode(stored);
+        } catch (RocksDBException unread) {
+            throw damaged(unread);
+        }
+    }
+
+    private Cursor opened() throws IOException {
+        if (failure != null) {
+            throw new IOException("the snapshot is closed or damaged");
+        }
+        return Objects.requireNonNull(snapshot);
+    }
+
+    private @Nullable Key presentKey() throws IOException {
+        Cursor objects = opened();
+        if (objects.isValid()) {
+            byte[] stored = objects.key();
+            return new Key(StoredKey.bucket(stored), StoredKey.key(stored));
+        }
+        try {
+            objects.status();
+            return null;
+        } catch (RocksDBException unread) {
+            throw damaged(unread);
+        }
+    }
+
+    private IOException damaged(RocksDBException unread) {
+        failure = new ExportStep.Damaged(parts.damages().met(unread));
+        return new IOException(unread);
+    }
+
     private void fill(ByteBuffer chunk) throws RocksDBException {
         while (failure == null && chunk.hasRemaining()) {
             if (record.hasRemaining()) {

@@ -12,9 +12,24 @@ import dev.kvorum.core.ring.SlotRange;
  * @param least {@link Extent#PARTIAL} to make do with the replicas that answer, if they are too few
  * @param closedMs for how long the shard may stay closed, if this is a part of a joint cut; otherwise 0
  * @param isBase whether the change log will be replayed on top of the backup
+ * @param exported the number of the bucket that a client exports, or {@link #BACKUP}
  */
 public record CutOrder(
-        int shard, SlotRange slots, long epoch, int weakestWrite, Extent least, int closedMs, boolean isBase) {
+        int shard,
+        SlotRange slots,
+        long epoch,
+        int weakestWrite,
+        Extent least,
+        int closedMs,
+        boolean isBase,
+        int exported) {
+
+    public static final int BACKUP = -1;
+
+    public CutOrder(
+            int shard, SlotRange slots, long epoch, int weakestWrite, Extent least, int closedMs, boolean isBase) {
+        this(shard, slots, epoch, weakestWrite, least, closedMs, isBase, BACKUP);
+    }
 
     public CutOrder(int shard, SlotRange slots, long epoch, int weakestWrite, Extent least, int closedMs) {
         this(shard, slots, epoch, weakestWrite, least, closedMs, false);
@@ -27,6 +42,10 @@ public record CutOrder(
 
     public boolean isJoint() {
         return closedMs > 0;
+    }
+
+    public boolean isExport() {
+        return exported != BACKUP;
     }
 
     /** What a cut is sure to hold. */

@@ -25,6 +25,8 @@ public enum RequestState {
     RANGE_LOCK,
     /** It waits for the term's first round (rule 3). */
     ELECTION,
+    /** It is a write that has not begun, and waits until an export has fixed its moment. */
+    HELD,
     /** It will run again when the journal has room. */
     ROOM,
     /** It will run again when its completion record has room. It does not hold up other senders (rule 28). */
@@ -40,7 +42,7 @@ public enum RequestState {
 
     /** Whether each tick resumes the leader, because the wait can end unannounced, as when another shard frees room. */
     boolean isPolled() {
-        return this == ELECTION || this == ROOM || this == RANGE_LOCK;
+        return this == ELECTION || this == HELD || this == ROOM || this == RANGE_LOCK;
     }
 
     boolean needsKeys() {

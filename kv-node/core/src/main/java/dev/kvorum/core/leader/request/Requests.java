@@ -39,11 +39,14 @@ public final class Requests {
     /** A request that has loaded more keeps its further objects in their compact form. */
     private static final int COMPACT_FROM_BYTES = 2 << 20;
 
+    private static final int NO_BUCKET = -1;
+
     public final ShardJournal journal;
 
     private final LaneState here;
     private final Runner runner;
     private final Map<RequestState, SequencedSet<LeaderRequest>> queues = new EnumMap<>(RequestState.class);
+    private int heldBucket = NO_BUCKET;
 
     public Requests(ShardJournal journal, Runner runner) {
         this.journal = journal;
@@ -57,11 +60,36 @@ public final class Requests {
         if (job.ticket != null) {
             journal.completions.release(job.ticket.release());
         }
-        if (journal.serves()) {
+        if (journal.serves() && !isHeld(job)) {
             run(job);
         } else {
             job.checkTicket();
-            job.become(RequestState.ELECTION);
+            job.become(journal.serves() ? RequestState.HELD : RequestState.ELECTION);
+        }
+    }
+
+    /** A write also stays behind those that were released and have not run yet. */
+    private boolean isHeld(LeaderRequest job) {
+        boolean isBehindOthers = heldBucket == NO_BUCKET && has(RequestState.HELD);
+        return (isBehindOthers || job.key().baseBucket() == heldBucket)
+                && !job.isFromLeader()
+                && !job.operation().onlyReads();
+    }
+
+    public void holdWrites(int bucket) {
+        heldBucket = bucket;
+    }
+
+    public void releaseWrites() {
+        heldBucket = NO_BUCKET;
+        if (has(RequestState.HELD)) {
+            journal.leadership.becomeDue();
+        }
+    }
+
+    public void runReleased() {
+        if (heldBucket == NO_BUCKET) {
+            forEach(RequestState.HELD, this::run);
         }
     }
 
@@ -112,6 +140,7 @@ public final class Requests {
         if (queues.isEmpty()) {
             return;
         }
+        forEach(RequestState.HELD, LeaderRequest::onBehindLong);
         for (RequestState state : List.copyOf(queues.keySet())) {
             if (state.isPolled() && has(state)) {
                 journal.leadership.becomeDue();

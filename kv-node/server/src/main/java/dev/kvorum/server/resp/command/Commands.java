@@ -92,6 +92,7 @@ public final class Commands implements Interpreter {
         ScriptCommands.NAMES.forEach(name -> handlers.put(name, scripts::run));
         Specs.all().forEach(spec -> all.add(derived(spec, handlers, keys)));
         all.addAll(ofBuckets(buckets, new VersionCommands(keys)));
+        all.add(ofSnapshots(new SnapshotCommands(keys, tools.snapshots)));
         all.addAll(ofTransactions(new Transactions(keys)));
         this.table = new CommandTable(all);
     }
@@ -171,6 +172,11 @@ public final class Commands implements Interpreter {
                         "Shows which node serves which slots.",
                         cluster::cluster),
                 of("asking", 1, "Marks the connection as that of a cluster client.", cluster::asking));
+    }
+
+    private static Command ofSnapshots(SnapshotCommands snapshots) {
+        String summary = "Reads a bucket as it was at one moment, for an export.";
+        return keyless(SnapshotCommands.NAME, -2, SnapshotCommands.NEEDS, summary, snapshots::run);
     }
 
     private static Command ofSentinel(SentinelCommands sentinel) {
@@ -331,9 +337,10 @@ public final class Commands implements Interpreter {
     }
 
     private static boolean isKeylessAndLarge(Command command, Arguments arguments) {
-        // A message is only passed on, and its bucket limits it.
+        // A message is only passed on, and its bucket limits it. So are the fields that an export asks about.
         return !command.hasKeys()
                 && !command.name().endsWith("publish")
+                && !command.name().equals(SnapshotCommands.NAME)
                 && Math.max(arguments.sizeBytes(), arguments.count()) > MAX_KEYLESS_BYTES;
     }
 

@@ -7,6 +7,7 @@ import dev.kvorum.server.resp.connection.RespLoop;
 import dev.kvorum.server.resp.tools.clients.ClientCommands;
 import dev.kvorum.server.resp.tools.inquiry.Inquiries;
 import dev.kvorum.server.resp.tools.monitor.Monitors;
+import dev.kvorum.server.resp.tools.snapshot.Snapshots;
 import dev.kvorum.server.resp.tools.stats.NodeFigures;
 import dev.kvorum.server.resp.tools.stats.ReportCommands;
 import dev.kvorum.server.resp.tools.stats.SlowCommands;
@@ -27,6 +28,7 @@ public final class Tools {
     public final SlowCommands slowCommands;
     public final Monitors monitors;
     public final ClusterScripts scripts;
+    public final Snapshots snapshots;
 
     private final List<RespLoop> loops = new CopyOnWriteArrayList<>();
     private final List<Acceptor> acceptors = new CopyOnWriteArrayList<>();
@@ -42,6 +44,7 @@ public final class Tools {
         this.slowCommands = new SlowCommands(node.access().slowLog(), inquiries);
         this.monitors = new Monitors(node, inquiries);
         this.scripts = new ClusterScripts(node, inquiries);
+        this.snapshots = new Snapshots(node, inquiries);
     }
 
     /** Adds a loop that has started. May be called from any thread. */

@@ -83,7 +83,8 @@ class CommandRightsIT {
             publish c m, spublish c m, subscribe c, psubscribe *, ssubscribe c, pubsub channels, pubsub numsub c,
             pubsub numpat, pubsub shardchannels, pubsub shardnumsub c, script load x, script flush, eval x 0,
             xgroup help, xinfo help, fcall x 0, function load x, function delete x,
-            function flush, function list, function kill, pfselftest, object help""";
+            function flush, function list, function kill, pfselftest, object help,
+            kv.snapshot begin one x, kv.snapshot await, kv.snapshot page 0, kv.snapshot read 0 type x""";
 
     private static final String LOGIN = "AUTH PASSWORD\r\n";
 
