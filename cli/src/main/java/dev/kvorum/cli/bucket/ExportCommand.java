@@ -5,6 +5,7 @@ import dev.kvorum.cli.format.PairFormat;
 import dev.kvorum.cli.output.MisuseException;
 import dev.kvorum.cli.source.RedisSource;
 import dev.kvorum.cli.transfer.Export;
+import dev.kvorum.cli.transfer.Extract;
 import dev.kvorum.cli.transfer.RedisExport;
 import dev.kvorum.cli.transfer.Tally;
 import java.io.BufferedOutputStream;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code kvorum export}. */
-@Command(name = "export", description = "Write the keys of a bucket as JSON lines or CSV, or into a running Redis.")
+@Command(name = "export", description = "Write a snapshot of a bucket as JSON lines or CSV, or into a running Redis.")
 public final class ExportCommand extends TransferCommand {
 
     @Option(
@@ -48,6 +49,9 @@ public final class ExportCommand extends TransferCommand {
             names = "--overwrite",
             description = "Write into a Redis that has keys, and replace those of the same name.")
     boolean overwrites;
+
+    @Option(names = "--live", description = "Take no snapshot, but read each key at another time.")
+    boolean isLive;
 
     @Override
     void transfer(Tally tally) throws IOException {
@@ -82,7 +86,7 @@ public final class ExportCommand extends TransferCommand {
             if (overwrites) {
                 export.overwrite();
             }
-            export.from(source, isSingleDatabase ? 1 : source.databases(), prefix);
+            export.from(keysOf(source));
         }
     }
 
@@ -111,13 +115,12 @@ public final class ExportCommand extends TransferCommand {
         PairFormat byName = to.toLowerCase(Locale.ROOT).endsWith(".csv") ? PairFormat.CSV : PairFormat.JSONL;
         try (out;
                 Bucket source = target()) {
-            var export = new Export(out, format == null ? byName : format, tally);
-            if (isSingleDatabase) {
-                export.fromFirstDatabase(source, prefix);
-            } else {
-                export.from(source, prefix);
-            }
+            new Export(out, format == null ? byName : format, tally).from(keysOf(source));
         }
+    }
+
+    private Extract keysOf(Bucket source) {
+        return new Extract(source, isSingleDatabase ? 1 : source.databases(), prefix, isLive);
     }
 
     @Override

@@ -151,7 +151,12 @@ public final class ImportCommand extends TransferCommand {
             } else if (prunes || keeps || isLive) {
                 throw new MisuseException(
                         "--prune, --keep and --live need --from " + ADDRESS + "; a file only adds and replaces keys");
-            } else if (isDry) {
+            } else if (!from.equals("-") && new File(from).isFile()) {
+                try (InputStream again = open(from)) {
+                    PairReader.requireWhole(again, hints);
+                }
+            }
+            if (isDry) {
                 PairReader.read(in, hints, new Export(out, PairFormat.JSONL, tally));
                 return;
             }

@@ -105,6 +105,11 @@ public final class Bucket implements Destination, AutoCloseable {
         return isAskedForFunctions || databases() > 1;
     }
 
+    /** A further session in the first database, which the caller closes. */
+    public Session newSession() {
+        return opener.apply(name);
+    }
+
     public Session session(int database) {
         return sessions.computeIfAbsent(database, _ -> opener.apply(database == 0 ? name : name + ":" + database));
     }

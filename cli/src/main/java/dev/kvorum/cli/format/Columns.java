@@ -30,10 +30,14 @@ final class Columns {
 
     /** The field of this name, which occurs on this line, or none if it is left out. */
     Optional<Field> named(String name, long line) {
-        if (ignores(name) || skipped.contains(name)) {
+        if (skipped.contains(name)) {
             return Optional.empty();
         }
         Optional<Field> known = Field.find(name);
+        if (ignores(name)) {
+            // The marks of an export must still be told from pairs.
+            return known.filter(Field.EXPORT::equals);
+        }
         if (known.isEmpty()) {
             refuseIfMeaningful(name);
             warn(name, line);

@@ -63,7 +63,10 @@ final class Csv {
         return cells(databases, field -> row.containsKey(field) ? GUARD + row.get(field) : "");
     }
 
-    /** With one database, the columns are those that the import of release 0.2.0 accepts. */
+    static String mark(String text, int databases) {
+        return cells(databases, field -> field == Field.EXPORT ? GUARD + text : "");
+    }
+
     private static String cells(int databases, Function<Field, String> cell) {
         Object[] cells = Arrays.stream(Field.values())
                 .filter(field -> field != Field.DATABASE || databases > 1)
@@ -113,15 +116,19 @@ final class Csv {
         }
     }
 
-    void read(Reader rest, SavedText text, Assembly rows, PairSink sink) throws IOException {
+    void read(Reader rest, SavedText text, Rows rows, PairSink sink) throws IOException {
         long line = headerLine;
         try (CSVParser parser = format.parse(rest)) {
             nameColumns();
+            announce(rows);
             line++;
             for (CSVRecord record : parser) {
                 take(line, record.toList(), rows, sink);
                 line = headerLine + parser.getCurrentLineNumber() + 1;
                 text.beginRecord();
+                if (rows.hasSeenEnough()) {
+                    return;
+                }
             }
         } catch (FormatException e) {
             throw new FormatException(e.at(line));
@@ -133,8 +140,17 @@ final class Csv {
                     "line " + line + ": a quoted cell does not end with its quote; the file is cut off,"
                             + " or a quote within is not doubled");
         }
-        if ("\r\n\"".indexOf(text.last()) < 0) {
+        if (line == headerLine + 1 && header.getFirst().startsWith(GUARD) && "\r\n".indexOf(text.last()) < 0) {
+            // An export was cut off within its header.
+            rows.completeness.onBegun();
+        } else if ("\r\n\"".indexOf(text.last()) < 0) {
             sink.note("line " + (line - 1) + ": it has no line end; check that the file is not cut off");
+        }
+    }
+
+    private void announce(Rows rows) {
+        if (columns.containsValue(Field.EXPORT)) {
+            rows.completeness.onBegun();
         }
     }
 
@@ -165,12 +181,13 @@ final class Csv {
         return cell;
     }
 
-    private void take(long line, List<String> cells, Assembly rows, PairSink sink) {
+    private void take(long line, List<String> cells, Rows rows, PairSink sink) {
         try {
             if (isHeader(cells)) {
                 sink.note("line " + line + ": skipped as a repeated header");
+                announce(rows);
             } else if (!cells.stream().allMatch(cell -> PairReader.bare(cell).isEmpty())) {
-                rows.take(line, row(cells));
+                rows.take(line, () -> row(cells));
             }
         } catch (FormatException e) {
             sink.problem(e.at(line));
@@ -193,6 +210,10 @@ final class Csv {
             } else if (!cell.isBlank() && !names.ignores(name(i))) {
                 checkSkipped(i, cells.size());
             }
+        }
+        // Whoever adds a row to an export need not know of its last column.
+        if (columns.containsValue(Field.EXPORT) && cells.size() == header.size() - 1) {
+            row.putIfAbsent(Field.EXPORT, "");
         }
         if (row.size() < columns.size()) {
             throw new FormatException("it has " + row.size() + " of the header's " + columns.size()

@@ -13,7 +13,9 @@ enum Field {
     KIND("kind"),
     KEY_BASE64("keyBase64"),
     VALUE_BASE64("valueBase64"),
-    DATABASE("database");
+    DATABASE("database"),
+    /** Marks the beginning and the end of an export; see {@link Completeness}. */
+    EXPORT("kvorumExport");
 
     private static final Pattern FILLERS = Pattern.compile("[\\h_'\\uFEFF-]");
 

@@ -39,6 +39,10 @@ final class JsonLines {
         return String.join("", texts);
     }
 
+    static String mark(String text) {
+        return "{\"" + Field.EXPORT + "\":" + Texts.json(text) + "}\n";
+    }
+
     static Map<Field, String> row(String line, long number, Columns columns) {
         if (!line.startsWith("{")) {
             throw new FormatException("it is not a JSON object");

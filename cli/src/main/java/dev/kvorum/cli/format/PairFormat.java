@@ -24,7 +24,13 @@ public enum PairFormat {
 
     /** What stands before the first pair of a file with this many databases. */
     public String head(int databases) {
-        return this == CSV ? Csv.head(databases) : "";
+        return this == CSV ? Csv.head(databases) : JsonLines.mark(Completeness.BEGIN);
+    }
+
+    /** What stands behind the last pair, of so many lines. Without it an import takes the file for cut off. */
+    public String tail(int databases, long rows, long problems) {
+        String end = Completeness.end(rows, problems);
+        return this == CSV ? Csv.mark(end, databases) : JsonLines.mark(end);
     }
 
     /**

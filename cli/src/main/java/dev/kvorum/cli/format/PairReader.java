@@ -1,5 +1,6 @@
 package dev.kvorum.cli.format;
 
+import dev.kvorum.cli.value.Pair;
 import dev.kvorum.cli.value.PairSink;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,36 +21,56 @@ public final class PairReader {
     /** Files that were joined have byte order marks in their middle, and DOS ends one with Ctrl-Z. */
     private static final Pattern PADDING = Pattern.compile("^[\\h\\uFEFF\\x1A]+");
 
+    private static final PairSink SILENT = new PairSink() {
+        @Override
+        public void pair(long line, Pair pair) {}
+
+        @Override
+        public void problem(String message) {}
+
+        @Override
+        public void note(String message) {}
+    };
+
     private final SavedText text;
     private final BufferedReader lines;
     private final PairSink sink;
     private final Columns columns;
-    private final Assembly rows;
+    private final Rows rows;
     private long line;
 
-    private PairReader(SavedText text, FileHints hints, PairSink sink) {
+    private PairReader(SavedText text, FileHints hints, PairSink sink, @Nullable Assembly pairs) {
         this.columns = new Columns(hints, sink);
         this.text = text;
         this.lines = new BufferedReader(text);
         this.sink = sink;
-        this.rows = new Assembly(sink);
+        this.rows = new Rows(new Completeness(hints), pairs);
     }
 
     /**
      * Gives the sink each pair, and a problem for each line that holds none.
      *
-     * @throws FormatException if the rest of the file cannot be read
+     * @throws FormatException if the rest of the file cannot be read, or it is an export that was cut off
      */
     public static void read(InputStream file, FileHints hints, PairSink sink) throws IOException {
         read(new SavedText(file, hints.encoding(), SavedText.MAX_RECORD_CHARACTERS), hints, sink);
     }
 
     static void read(SavedText text, FileHints hints, PairSink sink) throws IOException {
-        PairReader reader = new PairReader(text, hints, sink);
-        try (Assembly rows = reader.rows) {
+        try (Assembly pairs = new Assembly(sink)) {
+            PairReader reader = new PairReader(text, hints, sink, pairs);
             reader.all();
-            rows.end();
+            pairs.end();
+            reader.rows.completeness.onEnd(sink);
         }
+    }
+
+    /** Throws {@link FormatException} for an export that was cut off. Of any other file it reads only the beginning. */
+    public static void requireWhole(InputStream file, FileHints hints) throws IOException {
+        SavedText text = new SavedText(file, hints.encoding(), SavedText.MAX_RECORD_CHARACTERS);
+        PairReader reader = new PairReader(text, hints, SILENT, null);
+        reader.all();
+        reader.rows.completeness.onEnd(SILENT);
     }
 
     private void all() throws IOException {
@@ -82,7 +103,7 @@ public final class PairReader {
 
     private void refuse(Map<Long, String> unknown) {
         if (unknown.isEmpty()) {
-            sink.note("the file is empty");
+            rows.completeness.onEmpty(sink);
             return;
         }
         unknown.forEach((at, title) -> {
@@ -98,14 +119,16 @@ public final class PairReader {
     }
 
     private void jsonFrom(String first) throws IOException {
-        for (String next = first; next != null; next = next()) {
+        for (String next = first; next != null && !rows.hasSeenEnough(); next = next()) {
             json(line, next);
         }
     }
 
     private void array() throws IOException {
         JsonArray array = new JsonArray(lines, text, line + 1);
-        for (Optional<JsonArray.Element> next = array.next(); next.isPresent(); next = array.next()) {
+        for (Optional<JsonArray.Element> next = array.next();
+                next.isPresent() && !rows.hasSeenEnough();
+                next = array.next()) {
             JsonArray.Element element = next.get();
             try {
                 object(element.line(), element.json());
@@ -124,7 +147,7 @@ public final class PairReader {
     }
 
     private void object(long at, String json) {
-        rows.take(at, JsonLines.row(json, at, columns));
+        rows.take(at, () -> JsonLines.row(json, at, columns));
     }
 
     /** The next line that is not blank. */

@@ -20,12 +20,13 @@ public final class Session implements AutoCloseable {
             "(BUSY|LOADING|CLUSTERDOWN|NOQUORUM|TIMEOUT|TRYAGAIN|MASTERDOWN|ERR (overloaded|starting|fenced)"
                     // A long reply to a read was lost before it began.
                     + "|ERR timeout the command has run,) ");
-    private static final Pattern HOPELESS =
-            Pattern.compile("(NOAUTH|READONLY|OOM|MISCONF|NOREPLICAS|ERR (storage_full|bucket_unknown|tls_required)) ");
+    private static final Pattern HOPELESS = Pattern.compile("(NOAUTH|READONLY|OOM|MISCONF|NOREPLICAS"
+            + "|ERR (storage_full|bucket_unknown|tls_required|snapshot_lost)) ");
 
     private final String name;
     private final Dialer dialer;
     private final List<Words> greeting;
+    private List<Object> prefix = List.of();
     private @Nullable Wire wire;
     private boolean hasAnswered;
     private String trouble = "";
@@ -48,6 +49,14 @@ public final class Session implements AutoCloseable {
     /** A session in a bucket of Kvorum. User and password may be empty. */
     public static Session inBucket(String bucket, Dialer dialer, String user, String password) {
         return new Session("the cluster", dialer, Words.login(user, password), List.of(Words.of("KV.BUCKET", bucket)));
+    }
+
+    /**
+     * Sends all further commands behind these words, if there are any. They name something that ends with the
+     * connection, so overload is then no reason to try another node.
+     */
+    public void stayBehind(Object... words) {
+        prefix = List.of(words);
     }
 
     /** The reply to a command that must succeed. */
@@ -87,7 +96,7 @@ public final class Session implements AutoCloseable {
                 failures = 0;
             } else if (!hasAnswered || System.nanoTime() - sinceNs > PATIENCE.toNanos()) {
                 throw new TransferException(name + " is unavailable: " + trouble);
-            } else {
+            } else if (prefix.isEmpty()) {
                 // This node may be cut off from the others.
                 close();
             }
@@ -101,7 +110,10 @@ public final class Session implements AutoCloseable {
         try {
             Wire open = wire == null ? connect() : wire;
             wire = open;
-            open.send(calls.stream().flatMap(call -> call.commands().stream()).toList());
+            open.send(calls.stream()
+                    .flatMap(call -> call.commands().stream())
+                    .map(command -> prefix.isEmpty() ? command : command.behind(prefix))
+                    .toList());
             for (; done < calls.size(); done++) {
                 Call call = calls.get(done);
                 Reply reply = open.read(call.commands());

@@ -29,7 +29,7 @@ public final class Wire implements AutoCloseable {
 
     private static final int SLICE_BYTES = 65_536;
     private static final int MAX_LINE_BYTES = 16_384;
-    private static final int MAX_DEPTH = 10;
+    private static final int MAX_DEPTH = 12;
     private static final int MAX_WHOLE_BYTES = 1 << 20;
 
     private final Socket socket;

@@ -53,6 +53,14 @@ public final class Words {
         return this;
     }
 
+    /** This command as the arguments of another. */
+    Words behind(List<Object> prefix) {
+        Words whole = new Words().and(prefix).and(all).within(roomBytes);
+        whole.workBytes = workBytes;
+        whole.destination = destination;
+        return whole;
+    }
+
     /** Notes that the reply will have at least this size. */
     public Words expecting(long bytes) {
         workBytes += bytes;

@@ -42,7 +42,9 @@ public final class Database {
         REDIS_BEFORE_7,
         BUCKET,
         /** Also reads content types, and reports siblings. */
-        BUCKET_WITH_VERSIONS
+        BUCKET_WITH_VERSIONS,
+        /** A {@link Snapshot}, which gives large values only in pieces. */
+        SNAPSHOT
     }
 
     public record Page(List<byte[]> keys, String next) {}
@@ -161,7 +163,7 @@ public final class Database {
 
     public boolean knowsFieldExpiries() {
         if (knowsFieldExpiries == null) {
-            knowsFieldExpiries = knows("HPEXPIRETIME", "kvorum", "FIELDS", 1, "kvorum");
+            knowsFieldExpiries = dialect == Dialect.SNAPSHOT || knows("HPEXPIRETIME", "kvorum", "FIELDS", 1, "kvorum");
         }
         return knowsFieldExpiries;
     }

@@ -19,6 +19,7 @@ final class LargeRead {
 
     private static final long MAX_LIST_REPLY_BYTES = 256_000_000;
     private static final int MAX_ATTEMPTS = 3;
+    private static final int SLICE_BYTES = 256 << 10;
 
     private final Database database;
     private final byte[] key;
@@ -79,6 +80,13 @@ final class LargeRead {
             // Reading it would stall a Redis that is in use, only for the value to be refused.
             throw new Pieces.Unreadable(Pair.tooLong(length));
         }
+        if (isSnapshot()) {
+            for (long at = 0; at == 0 || at < length; at += SLICE_BYTES) {
+                slices.add(new Element(pieces.ask(Words.of("GETRANGE", key, at, at + SLICE_BYTES - 1))
+                        .bytes()));
+            }
+            return;
+        }
         boolean hasVersions = database.dialect() == Database.Dialect.BUCKET_WITH_VERSIONS;
         Reply reply = pieces.ask(
                 Words.of(hasVersions ? "KV.GET" : "GET", key).expecting(length).into(slices));
@@ -89,12 +97,16 @@ final class LargeRead {
         }
     }
 
+    private boolean isSnapshot() {
+        return database.dialect() == Database.Dialect.SNAPSHOT;
+    }
+
     private void list(Elements elements) {
         long length = pieces.ask(Replies.size(key, Kind.LIST)).number();
         List<Element> head = range(0);
         long guessedBytes = length
                 * (long) head.stream().mapToLong(Element::sizeBytes).average().orElse(0);
-        if (guessedBytes <= MAX_LIST_REPLY_BYTES) {
+        if (guessedBytes <= MAX_LIST_REPLY_BYTES && !isSnapshot()) {
             pieces.ask(Words.of("LRANGE", key, 0, -1).expecting(guessedBytes).into(elements));
             return;
         }
@@ -136,6 +148,7 @@ final class LargeRead {
     private boolean mayHaveFieldExpiries() {
         return database.knowsFieldExpiries()
                 && (database.isBucket()
+                        || isSnapshot()
                         || pieces.ask(Words.of("INFO", "keyspace"))
                                 .text()
                                 .lines()

@@ -50,7 +50,7 @@ final class Pieces {
             Words words = command.apply(asked);
             Reply reply = session.attempt(List.of(asked > 1 ? words.within(8 * WANTED_BYTES) : words))
                     .item(0);
-            if (!reply.isTooLarge() || asked == 1) {
+            if (!(reply.isTooLarge() || reply.failsWith("ERR value_too_large")) || asked == 1) {
                 long fitting = (long) asked * WANTED_BYTES / bytes(checked(reply));
                 elements = Math.clamp(fitting, 1, Math.min(MAX_ELEMENTS, 4 * asked));
                 return new Piece(reply, asked);

@@ -8,11 +8,27 @@ import dev.kvorum.cli.value.Kind;
 import dev.kvorum.cli.value.Pair;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** What the reads of small and of large values share. */
 final class Replies {
 
+    static final String HIDDEN = "it was written and deleted at the same time, and is left out";
+
     private Replies() {}
+
+    static String siblings(long count) {
+        return "it has " + count + " siblings, and only the newest is exported";
+    }
+
+    /** The elements in the reply that shows a whole value, unless it lacks a part of a stream. */
+    static Optional<List<Element>> whole(Kind kind, Reply value) {
+        return switch (kind) {
+            case STRING, LIBRARY -> Optional.of(value.isNull() ? List.of() : List.of(new Element(value.bytes())));
+            case LIST, SET, HASH, ZSET -> Optional.of(elements(kind, value));
+            case STREAM -> StreamRead.ofFull(value);
+        };
+    }
 
     static String uncopied(Reply type) {
         return "its type " + Texts.escaped(type.bytes()) + " cannot be copied";

@@ -31,7 +31,6 @@ final class SmallReads {
     /** After so many rounds, a key that keeps changing its kind is reported. */
     private static final int MAX_ROUNDS = 12;
 
-    private static final String HIDDEN = "it was written and deleted at the same time, and is left out";
     private static final Pattern SIBLINGS = Pattern.compile("it has \\d+ siblings$");
 
     private final Database database;
@@ -95,7 +94,7 @@ final class SmallReads {
     private void askWhetherHidden(byte[] key) {
         calls.add(new Session.Call(List.of(Words.of("KV.GET", key), Words.of("TYPE", key)), reply -> {
             if (reply.error().isPresent() && reply.item(1).text().equals("none")) {
-                problem(key, HIDDEN);
+                problem(key, Replies.HIDDEN);
             }
         }));
     }
@@ -110,9 +109,9 @@ final class SmallReads {
         // PEXPIRETIME goes by the newest sibling, also if that is a deletion. The older value's own time is in ttl.
         if (reply.item(1).number() < Pair.NEVER
                 && (read.field("ttl").number() < 0 || read.field("ttl").number() > 1_000)) {
-            problem(key, HIDDEN);
+            problem(key, Replies.HIDDEN);
         } else if (siblings > 0) {
-            problem(key, "it has " + siblings + " siblings, and only the newest is exported");
+            problem(key, Replies.siblings(siblings));
         }
         Elements value =
                 Elements.of(Kind.STRING, List.of(new Element(read.field("value").bytes())));
@@ -166,12 +165,7 @@ final class SmallReads {
     }
 
     private void onValue(byte[] key, Kind kind, Reply reply) {
-        Reply value = reply.item(0);
-        Optional<List<Element>> whole = switch (kind) {
-            case STRING, LIBRARY -> Optional.of(value.isNull() ? List.of() : List.of(new Element(value.bytes())));
-            case LIST, SET, HASH, ZSET -> Optional.of(Replies.elements(kind, value));
-            case STREAM -> StreamRead.ofFull(value);
-        };
+        Optional<List<Element>> whole = Replies.whole(kind, reply.item(0));
         if (whole.isEmpty()) {
             found.large(at(key), kind);
         } else if (kind == Kind.HASH && knowsFieldExpiries && !whole.get().isEmpty()) {

@@ -46,24 +46,21 @@ public final class RedisExport implements PairSink {
         overwrites = true;
     }
 
-    /** Copies the keys with this prefix in so many of the bucket's databases. The others must have none. */
-    public void from(Bucket bucket, int databases, String prefix) {
-        redis.fitTo(databases);
+    /** The bucket's other databases must have no keys with the prefix. */
+    public void from(Extract keys) {
+        Bucket bucket = keys.bucket();
+        redis.fitTo(keys.databases());
         redis.awaitLoaded();
         bucket.clockProblem(redis).ifPresent(problem -> {
             throw new TransferException(problem);
         });
-        for (int number = 1; number < bucket.databases(); number++) {
-            if (new Walk(bucket.database(number), this).findsAny(prefix)) {
-                requireDatabase(bucket, number);
-            }
-        }
+        keys.eachUsedDatabase(1, this, number -> requireDatabase(bucket, number));
         if (!overwrites) {
-            requireEmpty(prefix);
+            requireEmpty(keys.prefix());
         }
         Census before = redis.census();
         long evictedBefore = redis.evictedKeys();
-        Export.read(bucket, databases, prefix, this);
+        keys.read(this, () -> {});
         flush();
         redis.findMasters();
         for (Census.Master gone : redis.census().goneSince(before)) {

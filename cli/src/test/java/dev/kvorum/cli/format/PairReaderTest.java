@@ -102,7 +102,7 @@ class PairReaderTest {
 
         String lines() {
             assertThat(problems).isEmpty();
-            return written(PairFormat.JSONL, pairs);
+            return String.join("", PairReaderTest.lines(PairFormat.JSONL, pairs));
         }
     }
 
@@ -261,21 +261,21 @@ class PairReaderTest {
                 .toList();
         Pair large = pair(new byte[] {'k'}, Kind.STRING, slices);
         String file = written(PairFormat.JSONL, List.of(large));
-        assertThat(file.lines().count()).isEqualTo(8);
+        assertThat(file.lines().filter(line -> line.contains("key"))).hasSize(8);
         assertThat(exactly(read(file).pairs().getFirst()).equals(exactly(large)))
                 .isTrue();
     }
 
     @Test
-    void oneDatabaseHasTheColumnsAndWholeLinesOfTheFormerRelease() {
+    void oneDatabaseHasNoColumnForItAndEightMegabytesAreOneLine() {
         assertThat(PairFormat.CSV.head(1).replaceAll("[\uFEFF\"']", ""))
-                .isEqualTo("key,value,expiresAt,contentType,kind,keyBase64,valueBase64\r\n");
+                .isEqualTo("key,value,expiresAt,contentType,kind,keyBase64,valueBase64,kvorumExport\r\n");
         List<Element> eightMegabytes =
                 Collections.nCopies(8_000, new Element("x".repeat(984).getBytes(UTF_8)));
         List<String> lines = new ArrayList<>();
         PairFormat.CSV.write(pair(new byte[] {'k'}, Kind.LIST, eightMegabytes), 1, lines::add);
         assertThat(lines.stream().map(line -> line.substring(line.lastIndexOf("'list"))))
-                .containsExactly("'list\",\"\",\"\"\r\n");
+                .containsExactly("'list\",\"\",\"\",\"\"\r\n");
     }
 
     @Test
@@ -347,7 +347,8 @@ class PairReaderTest {
     }
 
     private static String written(PairFormat format, List<Pair> pairs) {
-        return format.head(16) + String.join("", lines(format, pairs));
+        List<String> lines = lines(format, pairs);
+        return format.head(16) + String.join("", lines) + format.tail(16, lines.size(), 0);
     }
 
     private static List<String> lines(PairFormat format, List<Pair> pairs) {

@@ -469,7 +469,7 @@ class MigrationIT extends OnServers {
 
         run("import", "--from", REDIS, "-b", "redis:2", "--functions", "--keep");
         Run exported = run("export", "-b", "redis:2", "--format", "csv");
-        assertThat(exported.out()).hasLineCount(3).doesNotContain("database", "library");
+        assertThat(exported.out()).hasLineCount(4).doesNotContain("database", "library");
         assertThat(exported.err()).contains("add --functions");
         assertThat(run("export", "-b", "redis:2", "--functions").out()).contains("\"kind\":\"library\"");
         for (String plain : List.of("first", "staged")) {
@@ -483,14 +483,14 @@ class MigrationIT extends OnServers {
         send(bucket, "SET k1 first; SET other 1; MOVE other 3");
         Run single = run("export", "-b", "redis", "--format", "csv", "--single-database", "--prefix", "k");
         assertThat(single.code()).isZero();
-        assertThat(single.out()).hasLineCount(2).doesNotContain("database");
+        assertThat(single.out()).hasLineCount(3).doesNotContain("database");
 
         Run refused = run("export", "-b", "redis", "--single-database");
         assertThat(refused.code()).isNotZero();
         assertThat(refused.err()).contains("database 3 has keys", "--bucket redis:0");
 
         send(bucket, "FLUSHALL");
-        assertThat(run("export", "-b", "redis", "--single-database").out()).isEmpty();
+        assertThat(run("export", "-b", "redis", "--single-database").out()).contains("end after 0 rows");
         assertThat(run("export", "-b", "redis", "--format", "csv").out()).contains("database", "library");
     }
 

@@ -70,7 +70,8 @@ class TransferIT extends OnServers {
                     }));
         }
         try (Stream<String> lines = Files.lines(directory.resolve("all.jsonl"))) {
-            assertThat(lines.count()).isEqualTo(KEYS);
+            assertThat(lines.filter(line -> !line.contains("kvorumExport")).count())
+                    .isEqualTo(KEYS);
         }
     }
 
@@ -130,7 +131,10 @@ class TransferIT extends OnServers {
                         + "c,{,application/json,2100-01-01T00:00:00Z\n");
         assertThat(exported("default", PairFormat.JSONL).replace("\"", "").lines())
                 .containsExactlyInAnyOrder(
-                        "{key:a,value:2,expiresAt:2100-01-01T00:00:00.001Z,contentType:text/html}", "{key:c,value:0}");
+                        "{key:a,value:2,expiresAt:2100-01-01T00:00:00.001Z,contentType:text/html}",
+                        "{key:c,value:0}",
+                        "{kvorumExport:begin}",
+                        "{kvorumExport:end after 2 rows}");
         assertThat(tally.expired()).isOne();
         assertThat(messages).singleElement().asString().startsWith("line 5: key \"c\"");
     }
@@ -199,7 +203,7 @@ class TransferIT extends OnServers {
                 }
             }
 
-            assertThat(exported("siblings", PairFormat.JSONL)).hasLineCount(5);
+            assertThat(exported("siblings", PairFormat.JSONL)).contains("end after 5 rows and 5 problems");
             assertThat(messages)
                     .map(message -> message.split("\"", -1)[1])
                     .containsExactlyInAnyOrderElementsOf(keys.subList(1, keys.size()));
@@ -278,7 +282,7 @@ class TransferIT extends OnServers {
     private String exported(String bucket, PairFormat format) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (Bucket source = Servers.target(bucket)) {
-            new Export(out, format, tally()).from(source, "");
+            new Export(out, format, tally()).from(new Extract(source, source.databases(), "", false));
         }
         return out.toString(UTF_8);
     }
