@@ -119,6 +119,9 @@ public enum Feature {
     /** Nodes record their changes for a continuous backup, and a restore may name a point in time. */
     CHANGE_LOG(22),
 
+    /** A restore may take one database, interrupts a backup, notes a partial source, and stays longer on record. */
+    UNDO(23),
+
     /** A recovery by force skips the numbers that forgotten buckets and users may have had. */
     SKIPPED_NUMBERS(23),
     /** A bucket may be marked as created for a user, which keeps anonymous clients out of it. */

@@ -72,7 +72,8 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
         RingRequests.answer(
                 request,
                 knowing(id)
-                        .compose(job -> decisions.decide(new ChangeJobs(new JobChange.Fail(id, why, node.clusterMs()))))
+                        .compose(job ->
+                                decisions.decide(new ChangeJobs(new JobChange.Fail(job.id(), why, node.clusterMs()))))
                         .map(after -> shown(find(after, id))));
     }
 
@@ -81,7 +82,7 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
     }
 
     void job(HttpServerRequest request, String id, @Nullable User caller) {
-        RingRequests.answer(request, knowing(id).map(job -> JobJson.of(job, node.clusterMs(), caller)));
+        RingRequests.answer(request, knowing(id).map(job -> JobJson.of(job, state().jobs(), node.clusterMs(), caller)));
     }
 
     void list(HttpServerRequest request) {
@@ -96,7 +97,7 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
 
     void show(HttpServerRequest request, String id) {
         Optional<Job> unstored = state().jobs()
-                .find(id)
+                .follow(id)
                 .filter(job -> job.kind() == JobOrder.Kind.BACKUP)
                 .filter(job -> !job.hasEnded() || job.phase() == Job.Phase.FAILED);
         if (unstored.isPresent()) {
@@ -178,7 +179,7 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
     /** The job may have been recorded through another node a moment ago. */
     private Future<Job> knowing(String id) {
         return state().jobs()
-                .find(id)
+                .follow(id)
                 .map(Future::succeededFuture)
                 .orElseGet(() -> new Decisions(vertx, authority, 0).present().map(now -> find(now, id)));
     }
@@ -186,13 +187,13 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
     private static Job find(AuthorityView view, String id) {
         return view.state()
                 .jobs()
-                .find(id)
+                .follow(id)
                 .orElseThrow(() -> new Refused(Problem.of(404, "job_unknown", "there is no job " + id)));
     }
 
     /** For a backup, or for a caller with the role Full. */
     private byte[] shown(Job job) {
-        return JobJson.of(job, node.clusterMs(), null);
+        return JobJson.of(job, state().jobs(), node.clusterMs(), null);
     }
 
     private Future<Shelf> shelf() {

@@ -21,6 +21,7 @@ import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.BackupView;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.door.Reading;
+import dev.kvorum.server.json.JobOutcome;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
@@ -108,10 +109,7 @@ public final class JobShell implements BackupView {
         if (machine == null || (seen.isIdle() && before.isIdle())) {
             return;
         }
-        before.unended().stream()
-                .flatMap(job -> seen.find(job.id()).stream())
-                .filter(Job::hasEnded)
-                .forEach(JobShell::log);
+        before.unended().forEach(job -> seen.follow(job.id()).ifPresent(now -> log(job, now)));
         threads.follow(seen.current().map(Job::id).orElse(""));
         JobInput.Policy policy = threads.policy(cluster.origin(), scope);
         step(new JobInput.Observed(
@@ -140,14 +138,15 @@ public final class JobShell implements BackupView {
         LOG.info("backup {} begins again: {}", job.id(), job.setback().message());
     }
 
-    private static void log(Job job) {
-        String why = job.setback().isNone() ? "" : ": " + job.setback().message();
-        LOG.info(
-                "{} {} has ended as {}{}",
-                job.kind().word(),
-                job.id(),
-                job.phase().word(),
-                why);
+    private void log(Job before, Job job) {
+        String kind = job.kind().word();
+        if (job.hasEnded()) {
+            JobOutcome end = JobOutcome.of(job, seen).withoutKeyNames();
+            String why = end.setback().isNone() ? "" : ": " + end.setback().message();
+            LOG.info("{} {} has ended as {}{}", kind, job.id(), end.phase().word(), why);
+        } else if (!job.id().equals(before.id())) {
+            LOG.info("a restore has interrupted {} {}, which begins again as {}", kind, before.id(), job.id());
+        }
     }
 
     static SortedSet<NodeId> alive(NodeView node) {

@@ -17,6 +17,7 @@ import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.keys.InvalidKeys;
 import dev.kvorum.keys.backup.BackupFiles;
@@ -29,7 +30,6 @@ import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.restore.WriteBack;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.transfer.SlotExport;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -134,22 +134,21 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
             Contents checked = chain.read(task.slots(), (key, _) -> clientKeys.add(key.isHidden() ? 0 : 1), errand);
             return new JobInput.RangeRead(task.task(), clientKeys.sum(), checked.bytes(), 0, 0);
         }
-        var existing = keys.overwrites() ? Rewrite.Existing.OVERWRITE : Rewrite.Existing.KEEP;
-        byte[] prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);
         Manifest manifest = store.manifest(source, errand);
-        Rewrite rewrite = Rewrite.of(manifest.buckets(), keys.bucket(), prefix, keys.into(), existing);
+        Rewrite rewrite = Rewrite.of(manifest.buckets(), keys);
         chain.upTo(store.log(source, rewrite.slots(), rewrite::needs, errand));
         long takenMs = source.point() == null
                 ? manifest.heading().beganMs()
                 : source.point().timeMs();
         RestoreCounts tally = new WriteBack(node, this::submit, storage.get(), largeTurn)
                 .send(chain, task.slots(), rewrite, takenMs, errand);
-        Findings.Finding unfit = tally.unfit();
-        if (unfit.count() > 0) {
-            LOG.warn("{} keys do not fit bucket {}, such as {}", unfit.count(), keys.into(), unfit.examples());
+        Findings findings = tally.findings();
+        if (manifest.heading().partial()
+                && Objects.requireNonNull(node.founded()).has(Feature.UNDO)) {
+            findings = findings.plus(Findings.one(Findings.Kind.PARTIAL_SOURCE));
         }
         return new JobInput.RangeRead(
-                task.task(), tally.written(), errand.bytes(), unfit.count(), tally.kept(), tally.findings());
+                task.task(), tally.written(), errand.bytes(), tally.unfit().count(), tally.kept(), findings);
     }
 
     private void submit(ClientRequest request, ReplySink sink) {

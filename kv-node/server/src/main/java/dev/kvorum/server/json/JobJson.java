@@ -19,6 +19,7 @@ import java.time.DateTimeException;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +69,9 @@ public final class JobJson {
         Checks.requireRange("the length of prefix", JsonText.utf8(prefix).length, 0, MAX_PREFIX_BYTES);
         String existing = text(fields, "existing", "keep");
         Checks.require(existing.matches("[Kk]eep|[Oo]verwrite"), "existing", existing, "use keep or overwrite");
-        return new JobOrder.Selection(bucket, prefix, into, existing.equalsIgnoreCase("overwrite"));
+        OptionalInt database =
+                fields.has("database") ? OptionalInt.of(fields.integer("database")) : OptionalInt.empty();
+        return new JobOrder.Selection(bucket, database, prefix, into, existing.equalsIgnoreCase("overwrite"));
     }
 
     private static long time(String text) {
@@ -86,11 +89,11 @@ public final class JobJson {
     /** The jobs as this user may see them, who is null for the holder of the admin token. */
     public static byte[] of(Jobs jobs, Survey survey, long clusterMs, @Nullable User caller) {
         JsonText json = new JsonText().beginObject().name("jobs").beginArray();
-        jobs.all().forEach(job -> write(job, clusterMs, caller, json));
+        jobs.all().forEach(job -> write(job, jobs, clusterMs, caller, json));
         json.endArray();
-        write(jobs.lastCompleted().orElse(null), clusterMs, caller, json.name("lastCompleted"));
-        write(jobs.lastRehearsal().orElse(null), clusterMs, caller, json.name("lastRehearsal"));
-        write(jobs.lastRehearsed().orElse(null), clusterMs, caller, json.name("lastRehearsed"));
+        write(jobs.lastCompleted().orElse(null), jobs, clusterMs, caller, json.name("lastCompleted"));
+        write(jobs.lastRehearsal().orElse(null), jobs, clusterMs, caller, json.name("lastRehearsal"));
+        write(jobs.lastRehearsed().orElse(null), jobs, clusterMs, caller, json.name("lastRehearsed"));
         if (survey.others() != null) {
             json.name("otherClusters").beginArray();
             survey.others().forEach(each -> write(each, json));
@@ -102,8 +105,8 @@ public final class JobJson {
         return json.endObject().toBytes();
     }
 
-    public static byte[] of(Job job, long clusterMs, @Nullable User caller) {
-        return write(job, clusterMs, caller, new JsonText()).toBytes();
+    public static byte[] of(Job job, Jobs jobs, long clusterMs, @Nullable User caller) {
+        return write(job, jobs, clusterMs, caller, new JsonText()).toBytes();
     }
 
     public static byte[] of(Catalogue catalogue) {
@@ -126,12 +129,16 @@ public final class JobJson {
         return write(backup, new JsonText()).toBytes();
     }
 
-    private static JsonText write(@Nullable Job job, long clusterMs, @Nullable User caller, JsonText json) {
+    private static JsonText write(@Nullable Job job, Jobs jobs, long clusterMs, @Nullable User caller, JsonText json) {
         if (job == null) {
             return json.raw("null");
         }
+        JobOutcome outcome = JobOutcome.of(job, jobs);
+        if (caller != null && !caller.rights().admin().includes(AdminRole.FULL)) {
+            outcome = outcome.withoutKeyNames();
+        }
         json.beginObject().field("id", job.id()).field("kind", job.kind().word());
-        json.field("name", job.order().name()).field("phase", job.phase().word());
+        json.field("name", job.order().name()).field("phase", outcome.phase().word());
         json.field(
                 "backup",
                 firstId(
@@ -145,22 +152,12 @@ public final class JobJson {
         json.field("ranges", tally.ranges()).field("rangesDone", tally.rangesDone());
         json.field("keys", tally.keys()).field("bytes", tally.bytes());
         json.name("secondsLeft").raw(atLeast(0, job.secondsLeft(clusterMs).orElse(-1)));
-        boolean isCompleted = job.phase() == Phase.COMPLETED;
-        Setback setback = setbackFor(caller, job);
+        boolean isCompleted = outcome.phase() == Phase.COMPLETED;
+        Setback setback = outcome.setback();
         if (isCompleted && !setback.isNone()) {
             json.field("note", setback.message());
         }
         return write(isCompleted ? Setback.NONE : setback, json.name("cause")).endObject();
-    }
-
-    /** The result of a restore names keys, to which the role View gives no access. Quotes within them are escaped. */
-    private static Setback setbackFor(@Nullable User caller, Job job) {
-        Setback whole = job.setback();
-        return job.kind() != Kind.RESTORE
-                        || caller == null
-                        || caller.rights().admin().includes(AdminRole.FULL)
-                ? whole
-                : new Setback(whole.code(), whole.message().replaceAll("(?<= )'[^']*'?(\\.{3})?", "(hidden)"));
     }
 
     private static JsonText write(Setback why, JsonText json) {

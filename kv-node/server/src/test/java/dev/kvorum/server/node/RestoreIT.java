@@ -168,9 +168,9 @@ class RestoreIT {
 
     @Test
     void aRestoreThatWritesNothingSaysWhy() {
-        assertThat(restore("'bucket':'default','prefix':'misspelt'").getString("note"))
-                .contains("no key", "misspelt");
-        assertThat(restore("'bucket':'default','prefix':'k'").getString("note")).contains(KEYS + " keys exist");
+        assertThat(restore("'bucket':'default','prefix':'misspelt'").encode())
+                .contains("partial", "none_matched", "no key", "misspelt");
+        assertThat(restore("'bucket':'default','prefix':'k'").encode()).contains(KEYS + " keys exist");
     }
 
     @Test

@@ -40,7 +40,7 @@ class UndoIT {
         site = new BackupSite(directory, 3);
         site.nodes.buckets.add(BucketSettings.redis("single").withDatabase(0));
         site.found(site.nodes.document("it", 4));
-        site.nodes.awaitFeature(Feature.CHANGE_LOG);
+        site.nodes.awaitFeature(Feature.UNDO);
         declare("sharded", "'redis':true,'crossSlot':true,'pipelineOrder':'key','maxBytes':1073741824");
     }
 
@@ -71,7 +71,7 @@ class UndoIT {
         assertThat(restore(backup, bucket, "'into':'" + copy + "'").getString("note"))
                 .isEqualTo("32 keys exist already, with the same values");
         ask(copy, "LSET list 1500 element-XXXX;SETRANGE string 2000000 MIDDLE;SELECT 15;SET hash other");
-        assertThat(restore(backup, bucket, "'into':'" + copy + "'").getString("note"))
+        assertThat(omission(backup, bucket, "'into':'" + copy + "'"))
                 .contains("3 of them differ", "'list'", "'string'", "'hash' in database 15");
     }
 
@@ -89,14 +89,14 @@ class UndoIT {
         load("shop", "equal", "equal", "old");
         load("shop", "later", "taken", "new");
 
-        assertThat(restore(backup, "shop", "'existing':'keep'").getString("note"))
+        assertThat(omission(backup, "shop", "'existing':'keep'"))
                 .startsWith("NOT all data is back: 3 keys exist already, and were kept, and 2 of them differ")
                 .contains("'queue' in database 3", "'a%27%0a%3b" + "x".repeat(30) + "'...", "--into", "--overwrite")
                 .contains("2 function libraries were not restored", "1 function library was restored")
                 .contains("'kept' (the bucket has other code", "'clashing' (another library has")
                 .doesNotContain("'same'");
 
-        assertThat(restore(backup, "shop", "'existing':'overwrite'").getString("note"))
+        assertThat(omission(backup, "shop", "'existing':'overwrite'"))
                 .contains("2 function libraries were not restored", "keys that the backup lacks were not deleted");
         assertThat(ask("shop", "FCALL kept 0;FCALL lost 0;FCALL taken 0;SELECT 3;LLEN queue"))
                 .containsExactly("$3 new", "$3 old", "$3 new", "+OK", ":3");
@@ -115,7 +115,8 @@ class UndoIT {
         ask(bucket, "SET session:secret 1;SELECT 3;SET session:unfit 1");
         String backup = backUp();
         ask(bucket, "SET session:secret 2");
-        String kept = restore(backup, bucket, "'existing':'keep'").getString("id");
+        String kept = run(backup, bucket, "'prefix':'session:'", "partial").getString("id");
+        String none = run(backup, bucket, "'prefix':'session:x; y'", "partial").getString("id");
         String unfit = site.admin
                 .job("POST", "restores", json("'bucket':'" + bucket + "','into':'led'"))
                 .getString("id");
@@ -123,17 +124,71 @@ class UndoIT {
         String user = json("'defaultBucket':'led','password':'" + password + "','admin':'" + role + "'");
         site.admin.ask(0, "PUT", "users/" + bucket, user);
 
-        for (String path : List.of("jobs", "jobs/" + kept, "restores/" + unfit)) {
+        for (String path : List.of("jobs", "jobs/" + kept, "jobs/" + none, "restores/" + unfit)) {
             var request = HttpRequest.newBuilder(URI.create("http://" + site.nodes.host(0) + ":9600/admin/v1/" + path))
                     .header("Authorization", "Bearer " + password);
             try (HttpClient client =
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
                 String shown = client.send(request.build(), HttpResponse.BodyHandlers.ofString())
                         .body();
-                assertThat(shown).contains("for example");
+                assertThat(shown).contains("partial");
                 assertThat(shown.contains("session:")).as(shown).isEqualTo(role.equals("Full"));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneDatabaseComesBackAlone(boolean isSharded) {
+        String bucket = "one-" + isSharded;
+        declare(bucket, "'redis':true,'crossSlot':" + isSharded);
+        ask(bucket, "SET job 1;SELECT 3;SET cart 1;SET other 1;RPUSH list" + each(" element-#"));
+        load(bucket, "library", "answer", "old");
+        String backup = backUp();
+        ask(bucket, "DEL job;FUNCTION FLUSH;SELECT 3;FLUSHDB");
+
+        assertThat(restore(backup, bucket, "'database':3").getLong("keys")).isEqualTo(3);
+        assertThat(ask(bucket, "DBSIZE;FUNCTION LIST;SELECT 3;DBSIZE;LINDEX list 2499"))
+                .containsExactly(":0", "*0", "+OK", ":3", "$12 element-2500");
+
+        restore(backup, bucket, "'database':3,'prefix':'c','into':'" + bucket + "-copy'");
+        assertThat(ask(bucket + "-copy", "DBSIZE;SELECT 3;KEYS *")).containsExactly(":0", "+OK", "*1 $4 cart");
+        assertThat(restore(backup, bucket, "'database':0").getLong("keys")).isOne();
+        assertThat(omission(backup, bucket, "'database':4")).contains("no key in database 4 in bucket " + bucket);
+        for (String wrong : List.of("16", "-1", "'3'")) {
+            assertThat(site.admin.code(0, "POST", "restores", json("'bucket':'led','database':" + wrong)))
+                    .isEqualTo("bad_request");
+        }
+    }
+
+    @Test
+    void aRestoreGoesBeforeASlowBackupWhoseIdStaysValid() {
+        declare("urgent", "'redis':true");
+        ask("urgent", "SET lost 1");
+        String backup = backUp();
+        ask("urgent", "DEL lost;RPUSH ballast" + each(" #" + "x".repeat(500)));
+        site.use("directory: " + site.store + "\nbytesPerSecondPerNode: 102400");
+        String slow = site.admin.ask(0, "POST", "backups", "{\"full\":true}").getString("id");
+        try {
+            awaitTrue("it runs", () -> phaseOf(slow).equals("running"));
+            String next = site.admin.ask(0, "POST", "backups", "{}").getString("id");
+            assertThat(site.admin.get(0, "jobs/" + next).encode()).contains("behind backup " + slow);
+
+            String undo = site.admin
+                    .ask(0, "POST", "restores", json("'bucket':'urgent','backup':'" + backup + "'"))
+                    .getString("id");
+            assertThat(site.admin.get(0, "jobs/" + slow).encode()).contains("interrupted", "behind restore " + undo);
+            awaitTrue("the restore begins", () -> !phaseOf(undo).equals("waiting"));
+        } finally {
+            site.useDirectory();
+        }
+
+        awaitTrue("the backup completes", () -> phaseOf(slow).equals("completed"));
+        assertThat(ask("urgent", "GET lost;DEL ballast")).containsExactly("$1 1", ":1");
+    }
+
+    private String phaseOf(String job) {
+        return site.admin.get(0, "jobs/" + job).getString("phase");
     }
 
     @Test
@@ -142,7 +197,7 @@ class UndoIT {
         ask("late", "SET a 1;SET b 1;DEL b;SET c 1 PX 1;FLUSHALL");
         backUp();
 
-        assertThat(restore("latest", "late", "'into':'late-1'").getString("note"))
+        assertThat(omission("latest", "late", "'into':'late-1'"))
                 .startsWith("no key was restored")
                 .contains("--at or --before");
 
@@ -195,7 +250,7 @@ class UndoIT {
         assertThat(contested.statusCode())
                 .isEqualTo(http("GET", "web/keys/contested", "", "").statusCode());
         assertThat(ask("web-1", "GET cart;GET contested")).containsExactly("$12 of image/png", "$-1");
-        assertThat(restore(backup, "web", "'into':'led'").getString("note")).contains("2 keys had siblings");
+        assertThat(omission(backup, "web", "'into':'led'")).contains("2 keys had siblings");
     }
 
     @Test
@@ -326,9 +381,18 @@ class UndoIT {
     }
 
     private JsonObject restore(String backup, String bucket, String fields) {
+        return run(backup, bucket, fields, "completed");
+    }
+
+    /** What a restore has left out. */
+    private String omission(String backup, String bucket, String fields) {
+        return run(backup, bucket, fields, "partial").getJsonObject("cause").getString("message");
+    }
+
+    private JsonObject run(String backup, String bucket, String fields, String phase) {
         JsonObject job = site.admin.job(
                 "POST", "restores", json("'backup':'" + backup + "','bucket':'" + bucket + "'," + fields));
-        assertThat(job.getString("phase")).as("%s", job).isEqualTo("completed");
+        assertThat(job.getString("phase")).as("%s", job).isEqualTo(phase);
         return job;
     }
 

@@ -3,7 +3,6 @@ package dev.kvorum.storage.rocks;
 import dev.kvorum.storage.files.Damage;
 import dev.kvorum.storage.files.DurableFiles;
 import dev.kvorum.storage.files.StoreFiles;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -95,9 +94,9 @@ public final class RocksErrors {
 
     /** Describes damage that RocksDB does not notice: an object that does not match its own checksum. */
     public static Damage damagedObject(byte[] stored) {
-        String key = HexFormat.of().formatHex(StoredKey.key(stored));
-        String place = "%d/%d/%s".formatted(StoredKey.slot(stored), StoredKey.bucket(stored), key);
-        return new Damage(StoreFiles.ROCKSDB, "the object " + place + " does not match its checksum");
+        // The text reaches logs and the KVCluster's status, so it leaves out the key.
+        String place = "slot " + StoredKey.slot(stored) + " of bucket " + StoredKey.bucket(stored);
+        return new Damage(StoreFiles.ROCKSDB, "an object in " + place + " does not match its checksum");
     }
 
     private static String file(String text) {

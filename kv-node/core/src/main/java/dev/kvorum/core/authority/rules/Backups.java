@@ -32,7 +32,9 @@ final class Backups {
         if (change instanceof JobChange.Declare declare) {
             declareTarget(draft, declare);
         }
-        draft.jobs = draft.jobs.after(change instanceof JobChange.Open open ? withRanges(draft, open) : change);
+        draft.jobs = change instanceof JobChange.Ask ask && draft.featureLevel >= Feature.UNDO.level()
+                ? draft.jobs.afterFavouringRestores(ask)
+                : draft.jobs.after(change instanceof JobChange.Open open ? withRanges(draft, open) : change);
         return draft.done();
     }
 
@@ -48,12 +50,12 @@ final class Backups {
         if (draft.jobs.find(ask.order()).isPresent()) {
             return null;
         }
-        if (draft.jobs.find(ask.id()).isPresent()) {
+        if (draft.jobs.follow(ask.id()).isPresent()) {
             return new Refused(RefusalCode.STALE, "another job has the id " + ask.id() + "; ask again");
         }
         int level = ask.order().neededFeature().level();
         if (draft.featureLevel < level) {
-            return new Refused(RefusalCode.BUILD_TOO_OLD, "a restore to a time needs feature level " + level);
+            return new Refused(RefusalCode.BUILD_TOO_OLD, "this restore needs feature level " + level);
         }
         JobOrder.Selection keys = ask.order().selection();
         if (keys != null && !has(draft, keys.into())) {

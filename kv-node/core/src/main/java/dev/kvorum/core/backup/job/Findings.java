@@ -25,7 +25,9 @@ public record Findings(List<Finding> all) {
         /** A key had siblings, and the target takes only the newest. */
         FLATTENED(0),
         LIBRARY_LOADED(0),
-        LIBRARY_SKIPPED(2);
+        LIBRARY_SKIPPED(2),
+        /** A range is of a partial backup. Needs feature level 23. */
+        PARTIAL_SOURCE(0);
 
         private final int maxExamples;
 

@@ -2,13 +2,16 @@ package dev.kvorum.core.backup.job;
 
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.List;
 import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * One backup, rehearsal, restore or deletion. Times are those of the cluster's clock, and 0 until they have come.
  *
  * @param subject {@link Subject#NONE} while it waits
+ * @param formerIds those of the tries that restores have interrupted, under which clients still ask for the job
  */
 public record Job(
         String id,
@@ -19,7 +22,14 @@ public record Job(
         long beganAtMs,
         long endedAtMs,
         Tally tally,
-        Setback setback) {
+        Setback setback,
+        List<String> formerIds) {
+
+    /** From feature level 23 on, this may precede the stored form. No id has a space. */
+    private static final String WITH_FORMER_IDS = " ";
+
+    private static final int MAX_FORMER_IDS = 16;
+
     /** Stored by ordinal. */
     public enum Phase {
         WAITING,
@@ -46,6 +56,14 @@ public record Job(
         public boolean isWhole() {
             return rangesDone == ranges;
         }
+    }
+
+    public Job {
+        formerIds = List.copyOf(formerIds);
+    }
+
+    static Job waiting(String id, JobOrder order, long askedAtMs, List<String> formerIds) {
+        return new Job(id, order, Phase.WAITING, Subject.NONE, askedAtMs, 0, 0, Tally.of(0), Setback.NONE, formerIds);
     }
 
     public JobOrder.Kind kind() {
@@ -75,20 +93,28 @@ public record Job(
     }
 
     Job opened(Subject chosen, int ranges, long atMs) {
-        return new Job(id, order, Phase.RUNNING, chosen, askedAtMs, atMs, 0, Tally.of(ranges), Setback.NONE);
+        return new Job(id, order, Phase.RUNNING, chosen, askedAtMs, atMs, 0, Tally.of(ranges), Setback.NONE, formerIds);
+    }
+
+    /** The next try has its own id, so that no late report or file of this one counts for it. */
+    Job again(String nextId) {
+        Stream<String> ids = Stream.concat(formerIds.stream().limit(MAX_FORMER_IDS - 1), Stream.of(id));
+        return waiting(nextId, order, askedAtMs, ids.toList());
     }
 
     Job with(Tally next, Setback present) {
-        return new Job(id, order, phase, subject, askedAtMs, beganAtMs, endedAtMs, next, present);
+        return new Job(id, order, phase, subject, askedAtMs, beganAtMs, endedAtMs, next, present, formerIds);
     }
 
     Job ended(Phase last, Setback why, long atMs) {
-        return new Job(id, order, last, subject, askedAtMs, beganAtMs, atMs, tally, why);
+        return new Job(id, order, last, subject, askedAtMs, beganAtMs, atMs, tally, why, formerIds);
     }
 
     static Job read(WireReader in) {
+        String first = in.getText();
+        List<String> formerIds = first.equals(WITH_FORMER_IDS) ? in.getList(1, WireReader::getText) : List.of();
         return new Job(
-                in.getText(),
+                formerIds.isEmpty() ? first : in.getText(),
                 JobOrder.read(in),
                 in.getEnum(Phase.values()),
                 Subject.read(in),
@@ -96,10 +122,14 @@ public record Job(
                 in.getVar(),
                 in.getVar(),
                 new Tally(in.getShort(), in.getShort(), in.getVar(), in.getVar(), in.getVar()),
-                Setback.read(in));
+                Setback.read(in),
+                formerIds);
     }
 
     void write(WireWriter out) {
+        if (!formerIds.isEmpty()) {
+            out.putText(WITH_FORMER_IDS).putList(formerIds, out::putText);
+        }
         order.write(out.putText(id));
         subject.write(out.putEnum(phase));
         out.putVar(askedAtMs).putVar(beganAtMs).putVar(endedAtMs);

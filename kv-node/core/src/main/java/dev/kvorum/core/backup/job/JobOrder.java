@@ -2,11 +2,13 @@ package dev.kvorum.core.backup.job;
 
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +36,11 @@ public record JobOrder(
     /** Only from feature level 22 on. */
     private static final int WITH_TIME = 2;
 
+    private static final int OVERWRITES = 1;
+
+    /** Only from feature level 23 on. */
+    private static final int WITH_DATABASE = 2;
+
     /** Stored by ordinal. */
     public enum Kind {
         BACKUP,
@@ -46,8 +53,35 @@ public record JobOrder(
         }
     }
 
-    /** Which keys a restore takes from the backup, and into which bucket it writes them. */
-    public record Selection(String bucket, String prefix, String into, boolean overwrites) {}
+    /**
+     * Which keys a restore takes from the backup, and into which bucket it writes them.
+     *
+     * @param database empty for all of them
+     */
+    public record Selection(String bucket, OptionalInt database, String prefix, String into, boolean overwrites) {
+        public Selection {
+            database.ifPresent(number -> Checks.requireRange("database", number, 0, BucketSettings.DATABASES - 1));
+        }
+
+        public Selection(String bucket, String prefix, String into, boolean overwrites) {
+            this(bucket, OptionalInt.empty(), prefix, into, overwrites);
+        }
+
+        static Selection read(WireReader in) {
+            String bucket = in.getText();
+            String prefix = in.getText();
+            String into = in.getText();
+            int flags = in.getByte();
+            OptionalInt database = (flags & WITH_DATABASE) == 0 ? OptionalInt.empty() : OptionalInt.of(in.getByte());
+            return new Selection(bucket, database, prefix, into, (flags & OVERWRITES) != 0);
+        }
+
+        void write(WireWriter out) {
+            out.putText(bucket).putText(prefix).putText(into);
+            out.putByte((overwrites ? OVERWRITES : 0) | (database.isPresent() ? WITH_DATABASE : 0));
+            database.ifPresent(out::putByte);
+        }
+    }
 
     public JobOrder {
         Checks.require(name.matches("[A-Za-z0-9._:/-]{1,320}"), "name", name, "use 1 to 320 letters, digits and ._:/-");
@@ -71,6 +105,9 @@ public record JobOrder(
 
     /** What all nodes must know before they get this order. */
     public Feature neededFeature() {
+        if (selection != null && selection.database().isPresent()) {
+            return Feature.UNDO;
+        }
         return atMs.isPresent() ? Feature.CHANGE_LOG : Feature.BACKUPS;
     }
 
@@ -98,9 +135,7 @@ public record JobOrder(
                 (flags & FULL) != 0,
                 in.getText(),
                 in.getLong(),
-                kind == Kind.RESTORE
-                        ? new Selection(in.getText(), in.getText(), in.getText(), in.getByte() != 0)
-                        : null,
+                kind == Kind.RESTORE ? Selection.read(in) : null,
                 (flags & WITH_TIME) == 0 ? OptionalLong.empty() : OptionalLong.of(in.getLong()));
     }
 
@@ -108,8 +143,7 @@ public record JobOrder(
         out.putEnum(kind).putText(name).putByte((full ? FULL : 0) | (atMs.isPresent() ? WITH_TIME : 0));
         out.putText(backup).putLong(beforeMs);
         if (selection != null) {
-            out.putText(selection.bucket()).putText(selection.prefix()).putText(selection.into());
-            out.putByte(selection.overwrites() ? 1 : 0);
+            selection.write(out);
         }
         atMs.ifPresent(out::putLong);
     }

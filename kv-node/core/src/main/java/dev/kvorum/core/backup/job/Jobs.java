@@ -50,6 +50,11 @@ public record Jobs(
         return new JobsDraft(this).apply(change);
     }
 
+    /** As {@link #after}, with the rules for restores that need feature level 23. */
+    public Jobs afterFavouringRestores(JobChange.Ask ask) {
+        return new JobsDraft(this).favourRestores(ask);
+    }
+
     /**
      * Fails all jobs that have not ended, without condemning them. The lost generation may have completed any of
      * these backups, so only a later listing can tell what is to be deleted.
@@ -99,6 +104,11 @@ public record Jobs(
 
     public Optional<Job> find(String id) {
         return first(job -> job.id().equals(id));
+    }
+
+    /** The job that has this id, or had it before a restore interrupted it. For clients, not for changes. */
+    public Optional<Job> follow(String id) {
+        return find(id).or(() -> first(job -> job.formerIds().contains(id)));
     }
 
     /** The job with this order's kind and name. */

@@ -1,5 +1,6 @@
 package dev.kvorum.core.backup.job;
 
+import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.Job.Phase;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.ring.SlotRange;
@@ -9,10 +10,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 
 /** A working copy of {@link Jobs}, to which one change is applied. */
 final class JobsDraft {
     private static final int MAX_ENDED = 32;
+
+    /** By these the operator knows a KVRestore that is created again. Hourly backups must not push them out. */
+    private static final int MAX_RESTORES = 64;
 
     /** Uploads count as progress, so a backup that always loses a pin would never stall. */
     private static final int MAX_RESTARTS = 16;
@@ -42,7 +47,7 @@ final class JobsDraft {
 
     Jobs apply(JobChange change) {
         switch (change) {
-            case JobChange.Ask ask -> add(ask);
+            case JobChange.Ask ask -> add(ask, 0);
             case JobChange.Open open -> current(open.id(), Phase.WAITING).ifPresent(job -> open(job, open));
             case JobChange.Declare _ -> {}
             case JobChange.Report(var id, int number, var done) ->
@@ -64,6 +69,31 @@ final class JobsDraft {
         return toJobs();
     }
 
+    Jobs favourRestores(JobChange.Ask ask) {
+        add(ask, MAX_RESTORES);
+        List<String> wanted = all.stream()
+                .filter(job -> job.is(Kind.RESTORE, Phase.WAITING))
+                .map(job -> job.order().backup())
+                .toList();
+        before.current()
+                .filter(job -> job.is(Kind.BACKUP, Phase.RUNNING) || job.is(Kind.REHEARSAL, Phase.RUNNING))
+                // With all ranges done it is about to end, and a backup's manifest may be on its way.
+                .filter(job -> !wanted.isEmpty() && !job.tally().isWhole() && !wanted.contains(job.id()))
+                .ifPresent(job -> interrupt(job, ask.atMs()));
+        return toJobs();
+    }
+
+    /** The next try takes the job's place, so nothing on record has failed. */
+    private void interrupt(Job job, long atMs) {
+        String nextId = LongStream.iterate(job.id().hashCode(), number -> number + 1)
+                .mapToObj(number -> BackupRef.idAt(atMs, number))
+                .filter(id -> toJobs().follow(id).isEmpty() && !condemned.contains(id))
+                .findFirst()
+                .orElseThrow();
+        fail(job, Setback.cancelled("a restore has interrupted it"), atMs);
+        all.replaceAll(each -> each.id().equals(job.id()) ? job.again(nextId) : each);
+    }
+
     Jobs beginJointCut(Job job) {
         beginAgain(job, job.setback());
         return toJobs();
@@ -81,7 +111,7 @@ final class JobsDraft {
         return before.find(id).filter(job -> !job.hasEnded());
     }
 
-    private void add(JobChange.Ask ask) {
+    private void add(JobChange.Ask ask, int keptRestores) {
         if (before.find(ask.order()).isPresent()) {
             return;
         }
@@ -91,9 +121,12 @@ final class JobsDraft {
         before.lastCompleted().ifPresent(old::remove);
         before.lastRehearsal().ifPresent(old::remove);
         before.lastRehearsed().ifPresent(old::remove);
+        all.reversed().stream()
+                .filter(job -> job.kind() == Kind.RESTORE)
+                .limit(keptRestores)
+                .forEach(old::remove);
         all.removeAll(old);
-        all.add(new Job(
-                ask.id(), ask.order(), Phase.WAITING, Subject.NONE, ask.atMs(), 0, 0, Job.Tally.of(0), Setback.NONE));
+        all.add(Job.waiting(ask.id(), ask.order(), ask.atMs(), List.of()));
     }
 
     private void open(Job job, JobChange.Open open) {

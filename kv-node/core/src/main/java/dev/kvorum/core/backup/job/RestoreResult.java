@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * Words what a restore into a running cluster has not brought back, and what to try instead. The text is part of the
- * authority's state, so other words need a new feature level.
+ * authority's state, so other words need a new feature level. {@code RestoreNote} and {@code KeyNames} read them.
  */
 final class RestoreResult {
     private static final String EARLIER = "choose an earlier state with --at or --before";
@@ -36,9 +36,16 @@ final class RestoreResult {
         boolean isEmpty = job.tally().keys() + kept + count(Kind.UNFIT) + count(Kind.EXPIRED) == 0;
         tell(Kind.UNFIT, "key does not fit the bucket", "keys do not fit the bucket");
         tellOfKeptKeys();
+        if (count(Kind.PARTIAL_SOURCE) > 0) {
+            parts.add("the backup is partial, so acknowledged writes may be missing");
+        }
         if (isEmpty) {
             String prefix = keys.prefix().isEmpty() ? "" : " with the prefix " + keys.prefix();
-            parts.add("no key was restored, because the backup has no key" + prefix + " in bucket " + keys.bucket());
+            String database = keys.database().isEmpty()
+                    ? ""
+                    : " in database " + keys.database().getAsInt();
+            parts.add("no key was restored, because the backup has no key" + database + prefix + " in bucket "
+                    + keys.bucket());
             parts.add("if they were deleted before it, " + EARLIER);
         } else if (isOfLatestBackup()) {
             parts.add("this is the latest backup, so if it was taken after the mistake, " + EARLIER);
@@ -93,7 +100,7 @@ final class RestoreResult {
         return findings.of(kind).count();
     }
 
-    /** A support bundle finds the names in a log by the words before them. */
+    /** Whoever must not show the names finds them by the words before them. */
     private static String examples(Finding finding) {
         return finding.examples().isEmpty() ? "" : ", for example " + String.join(", ", finding.examples());
     }

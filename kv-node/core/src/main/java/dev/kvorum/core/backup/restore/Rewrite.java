@@ -2,6 +2,7 @@ package dev.kvorum.core.backup.restore;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
+import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.command.StoredLibraries;
 import dev.kvorum.core.redis.tree.ChunkedString;
 import dev.kvorum.core.redis.tree.PageId;
@@ -18,12 +19,14 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.Function;
 
 /** Turns the objects of one bucket of a backup into ordinary writes to a bucket of a running cluster. Immutable. */
@@ -31,12 +34,6 @@ public final class Rewrite {
 
     /** What a sorted set or stream may add to an element. */
     private static final int ORDER_BYTES = 24;
-
-    /** What happens to a key that has a value. */
-    public enum Existing {
-        KEEP,
-        OVERWRITE
-    }
 
     /** What is to be done for one key. */
     public sealed interface Plan {}
@@ -52,27 +49,29 @@ public final class Rewrite {
 
     private final int number;
     private final BucketSettings source;
+    private final OptionalInt database;
     private final byte[] prefix;
     private final String into;
     private final Condition condition;
 
-    private Rewrite(int number, BucketSettings source, byte[] prefix, String into, Existing existing) {
+    private Rewrite(int number, BucketSettings source, JobOrder.Selection keys) {
         this.number = number;
         this.source = source;
-        this.prefix = prefix.clone();
-        this.into = into;
-        this.condition = existing == Existing.KEEP ? new Condition.Absent() : Condition.NONE;
+        this.database = keys.database();
+        this.prefix = keys.prefix().getBytes(StandardCharsets.UTF_8);
+        this.into = keys.into();
+        this.condition = keys.overwrites() ? Condition.NONE : new Condition.Absent();
     }
 
     /** Throws {@link BackupFailure} unless the backup's buckets, which are given by number, include this one. */
-    public static Rewrite of(
-            List<BucketSettings> buckets, String bucket, byte[] prefix, String into, Existing existing) {
+    public static Rewrite of(List<BucketSettings> buckets, JobOrder.Selection keys) {
+        String bucket = keys.bucket();
         List<String> names = buckets.stream().map(BucketSettings::name).toList();
         int number = names.indexOf(bucket);
         if (number < 0) {
             throw new BackupFailure(Code.BUCKETS_DIFFER, "the backup has no bucket " + bucket + ", only " + names);
         }
-        return new Rewrite(number, buckets.get(number), prefix, into, existing);
+        return new Rewrite(number, buckets.get(number), keys);
     }
 
     public String into() {
@@ -97,6 +96,7 @@ public final class Rewrite {
         byte[] name = key.bytes();
         return !key.isHidden()
                 && key.baseBucket() == number
+                && key.database() == database.orElse(key.database())
                 && Arrays.equals(prefix, 0, prefix.length, name, 0, Math.min(name.length, prefix.length));
     }
 
@@ -105,9 +105,9 @@ public final class Rewrite {
         return key.isHidden() && key.baseBucket() == number && PageId.named(key.bytes()) != null;
     }
 
-    /** Whether the key holds the bucket's function libraries, which a restore of a prefix leaves out. */
+    /** Whether the key holds the bucket's function libraries, which a restore of a prefix or database leaves out. */
     public boolean isLibraries(Key key) {
-        return prefix.length == 0 && key.baseBucket() == number && StoredLibraries.isKey(key);
+        return prefix.length == 0 && database.isEmpty() && key.baseBucket() == number && StoredLibraries.isKey(key);
     }
 
     /**
@@ -188,10 +188,9 @@ public final class Rewrite {
      * @param pages of the key's slot in the backup; gives no bytes for one that does not exist
      */
     public Plan plan(Key key, Sibling value, BucketSettings target, Function<PageId, byte[]> pages) {
-        int database = key.database();
-        if (database != 0 && !target.isRedis()) {
-            return new Skipped(
-                    RestoreCounts.ofUnfit(key, "it is in database " + database + ", which only a Redis bucket has"));
+        if (key.database() != 0 && !target.isRedis()) {
+            return new Skipped(RestoreCounts.ofUnfit(
+                    key, "it is in database " + key.database() + ", which only a Redis bucket has"));
         }
         if (value.kind() == Kind.CHUNKED) {
             return chunked(key, value, target, pages);

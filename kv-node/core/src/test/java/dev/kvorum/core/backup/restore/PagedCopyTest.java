@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
-import dev.kvorum.core.backup.restore.Rewrite.Existing;
+import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.command.MemoryRedis;
 import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.command.Programs;
@@ -24,6 +24,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class PagedCopyTest {
+    private enum Existing {
+        KEEP,
+        OVERWRITE
+    }
 
     private static final BucketSettings BUCKET = BucketSettings.led("redis");
     private static final int ELEMENTS = 300;
@@ -127,7 +131,7 @@ class PagedCopyTest {
     private Rewrite.Plan plan(Existing existing, BucketSettings target) {
         Sibling value =
                 Objects.requireNonNull(backup.getOrDefault(key, KvObject.ABSENT).latest());
-        return Rewrite.of(List.of(BUCKET), "redis", new byte[0], "redis", existing)
+        return Rewrite.of(List.of(BUCKET), new JobOrder.Selection("redis", "", "redis", existing == Existing.OVERWRITE))
                 .plan(key, value, target, this::page);
     }
 

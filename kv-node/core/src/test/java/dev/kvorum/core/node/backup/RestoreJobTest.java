@@ -21,6 +21,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -141,6 +142,94 @@ class RestoreJobTest {
         assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
         assertThat(nodes.job(id).setback().message())
                 .containsPattern("8 of them differ from the backup, for example ('key', ){4}'key'; ");
+    }
+
+    @Test
+    void aRestoreInterruptsABackupWhichBeginsAgainAfterwards() {
+        nodes.cluster.enable(Feature.UNDO);
+        JobOrder order = JobOrder.backup("long");
+        String first = beginEndless(order);
+
+        assertThat(nodes.run(restoreInto("default")).phase()).isEqualTo(Job.Phase.COMPLETED);
+        Job again = nodes.jobs().find(order).orElseThrow();
+        assertThat(again.id()).isNotEqualTo(first);
+        nodes.change(new JobChange.Fail(first, new Setback(Setback.STALLED, "a late word of the first try"), 1));
+        nodes.fault = Runners.Fault.NONE;
+        nodes.restartAll();
+        nodes.pass(10);
+
+        assertThat(nodes.job(again.id()).phase()).isEqualTo(Job.Phase.COMPLETED);
+        assertThat(nodes.jobs().all()).noneMatch(job -> job.phase() == Job.Phase.FAILED);
+        assertThat(nodes.directories).containsExactlyInAnyOrder(backup, again.id());
+    }
+
+    @Test
+    void anInterruptedRehearsalIsNoFailure() {
+        nodes.cluster.enable(Feature.UNDO);
+        beginEndless(JobOrder.of(JobOrder.Kind.REHEARSAL, "long", backup));
+
+        assertThat(nodes.run(restoreInto("default")).phase()).isEqualTo(Job.Phase.COMPLETED);
+
+        assertThat(nodes.jobs().current().map(Job::kind)).contains(JobOrder.Kind.REHEARSAL);
+        assertThat(nodes.jobs().lastRehearsal()).isEmpty();
+        assertThat(nodes.jobs().needsFull()).isFalse();
+    }
+
+    @Test
+    void aRestoreWaitsWhileOlderNodesMayRun() {
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        String running = beginEndless(JobOrder.backup("long"));
+
+        assertThat(nodes.run(restoreInto("default")).phase()).isEqualTo(Job.Phase.WAITING);
+        assertThat(nodes.job(running).phase()).isEqualTo(Job.Phase.RUNNING);
+    }
+
+    @Test
+    void aRestoreWaitsForTheBackupThatItReads() {
+        nodes.cluster.enable(Feature.UNDO);
+        backup = beginEndless(JobOrder.backup("long"));
+
+        assertThat(nodes.run(restoreInto("default")).phase()).isEqualTo(Job.Phase.WAITING);
+        assertThat(nodes.job(backup).phase()).isEqualTo(Job.Phase.RUNNING);
+    }
+
+    @Test
+    void manyBackupsDoNotPushARestoreOutOfTheRecord() {
+        nodes.cluster.enable(Feature.UNDO);
+        String id = nodes.run(restoreInto("default")).id();
+
+        for (int hour = 0; hour < 40; hour++) {
+            nodes.run(JobOrder.backup("hour-" + hour));
+        }
+
+        assertThat(nodes.jobs().find(id)).isPresent();
+        assertThat(nodes.jobs().all()).hasSize(34);
+    }
+
+    @Test
+    void aDatabaseNeedsItsLevelAndAResultTellsOfAPartialBackup() {
+        var keys = new JobOrder.Selection("default", OptionalInt.of(3), "", "default", true);
+        var order = new JobOrder(JobOrder.Kind.RESTORE, "undo", false, backup, JobOrder.ANY_TIME, keys);
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        assertThat(nodes.change(new JobChange.Ask("id", order, 1))).isInstanceOf(CommandResult.Refused.class);
+
+        nodes.cluster.enable(Feature.UNDO);
+        nodes.fault = (_, task) -> task instanceof JobEffect.ReadRange
+                ? new JobInput.RangeRead(task.task(), 1, 1, 0, 0, Findings.one(Findings.Kind.PARTIAL_SOURCE))
+                : null;
+        assertThat(nodes.run(order).setback().message()).startsWith("the backup is partial");
+    }
+
+    /** The first range of a backup or rehearsal never ends. */
+    private String beginEndless(JobOrder order) {
+        nodes.fault = (_, task) ->
+                (task instanceof JobEffect.TakeRange take && take.cut().shard() == 0)
+                                || (task instanceof JobEffect.ReadRange read && read.selection() == null)
+                        ? new JobInput.Advanced(task.task(), 1)
+                        : null;
+        Job job = nodes.run(order);
+        assertThat(job.phase()).isEqualTo(Job.Phase.RUNNING);
+        return job.id();
     }
 
     /** The range that begins with this slot never ends. */
