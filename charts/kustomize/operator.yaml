@@ -90,11 +90,14 @@ metadata:
     app.kubernetes.io/part-of: kvorum
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvrestores]
+  resources: [kvclusters]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
   resources: [kvusers]
   verbs: [list, watch, create]
+- apiGroups: [kvorum.dev]
+  resources: [kvrestores]
+  verbs: [list, watch, patch]
 - apiGroups: [kvorum.dev]
   resources: [kvbackups]
   verbs: [list, watch, create, delete]

@@ -4,11 +4,14 @@ An apply that makes an object needs create beside patch.
 */}}
 {{- define "kvorum.rules" -}}
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvrestores]
+  resources: [kvclusters]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
   resources: [kvusers]
   verbs: [list, watch, create]
+- apiGroups: [kvorum.dev]
+  resources: [kvrestores]
+  verbs: [list, watch, patch]
 - apiGroups: [kvorum.dev]
   resources: [kvbackups]
   verbs: [list, watch, create, delete]

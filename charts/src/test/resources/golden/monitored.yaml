@@ -107,11 +107,14 @@ metadata:
     helm.sh/chart: kvorum-operator-0.5.0
 rules:
 - apiGroups: [kvorum.dev]
-  resources: [kvclusters, kvrestores]
+  resources: [kvclusters]
   verbs: [list, watch]
 - apiGroups: [kvorum.dev]
   resources: [kvusers]
   verbs: [list, watch, create]
+- apiGroups: [kvorum.dev]
+  resources: [kvrestores]
+  verbs: [list, watch, patch]
 - apiGroups: [kvorum.dev]
   resources: [kvbackups]
   verbs: [list, watch, create, delete]

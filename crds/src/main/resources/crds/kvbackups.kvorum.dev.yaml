@@ -81,8 +81,8 @@ spec:
                 description: "Bytes processed so far."
                 type: "integer"
               conditions:
-                description: "The condition Complete and, unless that is true, Reconciling\
-                  \ or Stalled."
+                description: "Complete; Reconciling until the job ends; then Finished,\
+                  \ and Stalled unless it is Complete."
                 items:
                   properties:
                     lastTransitionTime:
@@ -122,6 +122,10 @@ spec:
                 x-kubernetes-list-type: "map"
                 x-kubernetes-list-map-keys:
                 - "type"
+              database:
+                description: "For a KVRestore with database, the one that its job\
+                  \ restores."
+                type: "integer"
               id:
                 description: "The ID of the job in the cluster."
                 maxLength: 64

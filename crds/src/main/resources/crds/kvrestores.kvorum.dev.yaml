@@ -97,6 +97,12 @@ spec:
                 maxProperties: 1
                 required:
                 - "name"
+              database:
+                description: "Restores only this database of a Redis bucket, under\
+                  \ the same number."
+                maximum: 15
+                minimum: 0
+                type: "integer"
               existing:
                 default: "Keep"
                 description: "What happens to keys that already exist."
@@ -112,6 +118,10 @@ spec:
                 minLength: 1
                 pattern: "^[a-z0-9-]+$"
                 type: "string"
+              merge:
+                description: "Completes even if keys are kept whose values differ\
+                  \ from the backup's. Otherwise such a restore is Partial."
+                type: "boolean"
               prefix:
                 description: "Restores only keys with this prefix."
                 maxLength: 256
@@ -140,8 +150,8 @@ spec:
                 description: "Bytes processed so far."
                 type: "integer"
               conditions:
-                description: "The condition Complete and, unless that is true, Reconciling\
-                  \ or Stalled."
+                description: "Complete; Reconciling until the job ends; then Finished,\
+                  \ and Stalled unless it is Complete."
                 items:
                   properties:
                     lastTransitionTime:
@@ -181,6 +191,10 @@ spec:
                 x-kubernetes-list-type: "map"
                 x-kubernetes-list-map-keys:
                 - "type"
+              database:
+                description: "For a KVRestore with database, the one that its job\
+                  \ restores."
+                type: "integer"
               id:
                 description: "The ID of the job in the cluster."
                 maxLength: 64

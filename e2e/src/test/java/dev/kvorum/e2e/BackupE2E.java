@@ -54,7 +54,7 @@ class BackupE2E {
 
         client.call(0, "SET", "changed-1", "newer");
         client.call(0, "DEL", "changed-3");
-        ask("KVRestore", "undo", "backup: latest, bucket: default, prefix: changed-");
+        ask("KVRestore", "undo", "backup: latest, bucket: default, prefix: changed-, merge: true");
         awaitCompleted("kvrestore/undo");
         assertThat(client.call(0, "GET", "changed-1").text()).isEqualTo("newer");
         assertThat(client.call(0, "GET", "changed-3").text()).isEqualTo("new");

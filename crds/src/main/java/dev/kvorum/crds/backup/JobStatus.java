@@ -30,6 +30,9 @@ public record JobStatus(
         @Nullable
         String point,
 
+        @JsonPropertyDescription("For a KVRestore with database, the one that its job restores.") @Nullable
+        Integer database,
+
         @JsonPropertyDescription("Keys processed so far.") @Nullable
         Long keys,
 
@@ -39,12 +42,17 @@ public record JobStatus(
         @JsonPropertyDescription("Estimated seconds remaining, while the job runs.") @Nullable
         Long secondsLeft,
 
-        @JsonPropertyDescription("The condition Complete and, unless that is true, Reconciling or Stalled.")
+        @JsonPropertyDescription(
+                "Complete; Reconciling until the job ends; then Finished, and Stalled unless it is Complete.")
         @Size(max = 4)
         List<Condition> conditions) {
 
     public JobStatus {
         conditions = List.copyOf(Objects.requireNonNullElse(conditions, List.of()));
+    }
+
+    public JobStatus withConditions(List<Condition> others) {
+        return new JobStatus(observedGeneration, phase, id, backup, point, database, keys, bytes, secondsLeft, others);
     }
 
     /** The steps in the life of a job. */

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import dev.kvorum.crds.names.NameOrReference;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
@@ -53,6 +55,12 @@ public record KVRestoreSpec(
         @Pattern(BackupRules.NAME)
         String bucket,
 
+        @JsonPropertyDescription("Restores only this database of a Redis bucket, under the same number.")
+        @Min(0)
+        @Max(15)
+        @Nullable
+        Integer database,
+
         @JsonPropertyDescription("Restores only keys with this prefix.") @Size(max = 256) @Nullable
         String prefix,
 
@@ -64,7 +72,12 @@ public record KVRestoreSpec(
         String into,
 
         @JsonPropertyDescription("What happens to keys that already exist.") @Default("Keep")
-        Existing existing) {
+        Existing existing,
+
+        @JsonPropertyDescription("Completes even if keys are kept whose values differ from the backup's. Otherwise such"
+                + " a restore is Partial.")
+        @Nullable
+        Boolean merge) {
 
     public KVRestoreSpec {
         backup = Objects.requireNonNullElse(backup, Restore.LATEST);

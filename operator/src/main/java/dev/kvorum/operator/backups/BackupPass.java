@@ -9,6 +9,7 @@ import dev.kvorum.operator.backups.plan.BackedUp;
 import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.backups.plan.JobsSeen;
 import dev.kvorum.operator.backups.plan.Remark;
+import dev.kvorum.operator.backups.plan.Repetition;
 import dev.kvorum.operator.backups.plan.Timetable;
 import dev.kvorum.operator.backups.plan.Wishes;
 import dev.kvorum.operator.node.NodeAdmin;
@@ -43,6 +44,9 @@ public final class BackupPass {
     private static final Logger LOG = Logger.getLogger(BackupPass.class);
     private static final Duration AFTER_ORDER = Duration.ofSeconds(1);
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
+
+    /** In one pass. An upgrade may find thousands of KVRestores without a mark. */
+    private static final int MAX_MARKS = 16;
 
     private final JobActor actor;
     private final Observed seen;
@@ -125,7 +129,9 @@ public final class BackupPass {
         }
         boolean mayAsk = true;
         for (JobRequest wish : jobs.wishes().open()) {
-            Optional<JobStatus> status = jobs.statusOf(wish).or(() -> wish.objection(seen, jobs.now()));
+            Optional<JobStatus> status = jobs.statusOf(wish)
+                    .or(() -> new Repetition(wish).refusal(seen, jobs))
+                    .or(() -> wish.objection(seen, jobs.now()));
             if (status.isPresent()) {
                 attempt(() -> actor.report(wish, status.get()));
             } else if (wish.status().isEmpty()) {
@@ -134,6 +140,12 @@ public final class BackupPass {
                 mayAsk = attempt(() -> ask(wish, jobs.now()));
             }
         }
+        List<JobRequest> restores = jobs.wishes().restores().orElse(List.of());
+        restores.forEach(wish -> wish.redacted().ifPresent(status -> attempt(() -> actor.report(wish, status))));
+        restores.stream()
+                .flatMap(wish -> new Repetition(wish).mark().stream())
+                .limit(MAX_MARKS)
+                .forEach(actor::mark);
     }
 
     /** No job is asked for before a status has been written. One whose end cannot be noted would run again. */

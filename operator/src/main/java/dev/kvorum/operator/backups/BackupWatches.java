@@ -76,8 +76,16 @@ public class BackupWatches {
 
     /** Runs a {@link BackupPass} with what is known of the cluster's KVBackups and KVRestores. */
     public BackupReport tend(Observed seen, Instant now) {
-        var wishes = new Wishes(backups.of(seen.cluster()), restores.of(seen.cluster()));
-        return BackupPass.run(actor, seen, settings.adminPort(), wishes, now);
+        return BackupPass.run(actor, seen, settings.adminPort(), wishes(seen), now);
+    }
+
+    /** The buckets that the cluster's KVRestores write beside others, if they are known. */
+    public Optional<Set<String>> restoreTargets(Observed seen) {
+        return wishes(seen).restoreTargets();
+    }
+
+    private Wishes wishes(Observed seen) {
+        return new Wishes(backups.of(seen.cluster()), restores.of(seen.cluster()));
     }
 
     private synchronized void inBackground(Runnable work) {

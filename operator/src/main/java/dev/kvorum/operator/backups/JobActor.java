@@ -8,6 +8,7 @@ import dev.kvorum.operator.act.Announcer;
 import dev.kvorum.operator.act.Api;
 import dev.kvorum.operator.act.Fence;
 import dev.kvorum.operator.act.News;
+import dev.kvorum.operator.act.ServerWords;
 import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.node.JobAdmin;
 import dev.kvorum.operator.node.NodeAdmin;
@@ -26,10 +27,13 @@ import jakarta.inject.Singleton;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Optional;
+import org.jboss.logging.Logger;
 
 /** Makes the calls of a {@link BackupPass}. Its writes go through only while this operator leads. Thread-safe. */
 @Singleton
 public class JobActor {
+
+    private static final Logger LOG = Logger.getLogger(JobActor.class);
 
     private final Api api;
     private final JobAdmin nodes;
@@ -79,6 +83,15 @@ public class JobActor {
         }
     }
 
+    /** A missing mark only weakens a guard, so it must not hold up a restore. */
+    void mark(KVRestore patch) {
+        try {
+            api.overwrite(patch);
+        } catch (KubernetesClientException e) {
+            LOG.warnf("could not annotate KVRestore %s: %s", patch.getMetadata().getName(), ServerWords.of(e));
+        }
+    }
+
     void remove(JobRequest wish) {
         api.remove(
                 wish.resource(),
@@ -98,7 +111,7 @@ public class JobActor {
         told.getMetadata().setResourceVersion(read.getResourceVersion());
         told.setStatus(status);
         api.applyStatus(told);
-        if (status.phase().isFinal()) {
+        if (status.phase().isFinal() && !wish.hasEnded()) {
             Condition end = status.conditions().getFirst();
             News.Tone tone = status.phase() == JobStatus.Phase.COMPLETED ? News.Tone.NORMAL : News.Tone.WARNING;
             announcer.event(told, new News(end.reason(), end.message(), tone));

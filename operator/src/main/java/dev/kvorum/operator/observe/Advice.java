@@ -24,6 +24,7 @@ import java.util.Set;
  * @param disks the last sample of each node's disk, by pod; empty without {@code autoGrow}
  * @param users empty while the KVUsers are not known
  * @param emptyBuckets those of the buckets in question that have no key; empty if no node was asked, or none answered
+ * @param restoreTargets the buckets that KVRestores write beside others; empty while the KVRestores are not known
  */
 public record Advice(
         Instant at,
@@ -34,7 +35,8 @@ public record Advice(
         Optional<HomeBalance.Move> home,
         Map<String, DiskUse> disks,
         Optional<Users> users,
-        Optional<Set<String>> emptyBuckets) {
+        Optional<Set<String>> emptyBuckets,
+        Optional<Set<String>> restoreTargets) {
     public static final Advice NONE = new Advice(
             Instant.EPOCH,
             Map.of(),
@@ -43,6 +45,7 @@ public record Advice(
             Set.of(),
             Optional.empty(),
             Map.of(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty());
 
@@ -55,17 +58,32 @@ public record Advice(
     public record Users(Set<String> redis, Optional<KVUser> first) {}
 
     public Advice withUsers(Optional<Users> known) {
-        return new Advice(at, annotations, estimate, autoscaler, full, home, disks, known, emptyBuckets);
+        return new Advice(
+                at, annotations, estimate, autoscaler, full, home, disks, known, emptyBuckets, restoreTargets);
+    }
+
+    public Advice withRestoreTargets(Optional<Set<String>> targets) {
+        return new Advice(at, annotations, estimate, autoscaler, full, home, disks, users, emptyBuckets, targets);
     }
 
     Advice withEmptyBuckets(Set<String> names) {
-        return new Advice(at, annotations, estimate, autoscaler, full, home, disks, users, Optional.of(names));
+        return new Advice(
+                at, annotations, estimate, autoscaler, full, home, disks, users, Optional.of(names), restoreTargets);
     }
 
     /** No home moves while a ring change is due. */
     Advice withEstimate(Estimate made) {
         return new Advice(
-                at, annotations, Optional.of(made), autoscaler, full, Optional.empty(), disks, users, emptyBuckets);
+                at,
+                annotations,
+                Optional.of(made),
+                autoscaler,
+                full,
+                Optional.empty(),
+                disks,
+                users,
+                emptyBuckets,
+                restoreTargets);
     }
 
     public Optional<Set<String>> usersRedis() {

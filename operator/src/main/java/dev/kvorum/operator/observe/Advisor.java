@@ -60,6 +60,7 @@ public class Advisor {
                 sampled.homes.get().flatMap(known -> known.memory().takeMove()),
                 sampled.disks.get().map(known -> known.memory().get()).orElse(Map.of()),
                 Optional.empty(),
+                Optional.empty(),
                 Optional.empty()));
     }
 

@@ -53,6 +53,7 @@ public final class ClusterLoop {
     private volatile Consumer<Observed> listener = _ -> {};
     private volatile BiFunction<Observed, Instant, BackupReport> backups = (_, _) -> BackupReport.NONE;
     private volatile Function<Observed, Optional<Advice.Users>> users = _ -> Optional.empty();
+    private volatile Function<Observed, Optional<Set<String>>> restoreTargets = _ -> Optional.empty();
 
     public ClusterLoop(Observer observer, Planner planner, Actor actor, Announcer announcer, InstantSource clock) {
         this.observer = observer;
@@ -70,6 +71,11 @@ public final class ClusterLoop {
     /** Sets what tells of a cluster's KVUsers, if they are known. It must not block. */
     public void learnUsersFrom(Function<Observed, Optional<Advice.Users>> source) {
         this.users = source;
+    }
+
+    /** Sets what names the buckets that a cluster's KVRestores write, if they are known. It must not block. */
+    public void learnRestoreTargetsFrom(Function<Observed, Optional<Set<String>>> source) {
+        this.restoreTargets = source;
     }
 
     /** Sets what tends the backups of a cluster, once a pass has done all else but write the status. */
@@ -121,7 +127,8 @@ public final class ClusterLoop {
     private Observed observe(KVCluster resource, ClusterView view) {
         try {
             Observed seen = observer.observe(resource, view, clock.instant());
-            return seen.advised(seen.advice().withUsers(users.apply(seen)));
+            return seen.advised(
+                    seen.advice().withUsers(users.apply(seen)).withRestoreTargets(restoreTargets.apply(seen)));
         } catch (KubernetesClientException e) {
             throw new PassFailedException("the operator cannot read the cluster's Secrets: " + ServerWords.of(e));
         }

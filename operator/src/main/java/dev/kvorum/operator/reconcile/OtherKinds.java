@@ -26,6 +26,7 @@ public class OtherKinds {
     void attachTo(ClusterLoop loop) {
         loop.onObserved(users::onObserved);
         loop.learnUsersFrom(users::known);
+        loop.learnRestoreTargetsFrom(backups::restoreTargets);
         loop.tendBackupsBy(backups::tend);
     }
 

@@ -28,7 +28,8 @@ class JobsTest {
             demo.end("running", null);
             assertThat(trueConditions(end)).containsExactly("Reconciling");
             demo.end(end, null);
-            assertThat(trueConditions(end)).containsExactly(end.equals("completed") ? "Complete" : "Stalled");
+            assertThat(trueConditions(end))
+                    .containsExactly(end.equals("completed") ? "Complete" : "Stalled", "Finished");
         }
     }
 
@@ -85,7 +86,7 @@ class JobsTest {
     @Test
     void restoreRunsOnceWhereverTheOperatorCrashes() {
         for (Calls.Moment moment : Calls.Moment.values()) {
-            for (int call = 0; call < 5; call++) {
+            for (int call = 0; call < 6; call++) {
                 int before = ground.jobs.accepted().size();
                 ground.plan(new Calls.Trouble(ground.calls().count() + call, moment, Calls.Crash::new));
                 demo.askRestore("");
@@ -130,11 +131,11 @@ class JobsTest {
         ground.runUntilIdle().api.delete(KVRestore.class, "undo");
         ground.runUntilIdle();
 
-        String name = "kvrestore/undo/uid-KVRestore/undo-1";
+        String name = nameOfTheJob();
         assertThat(ground.jobs.accepted())
                 .containsExactly(
                         new JobOrder.Restore(
-                                name, null, "2026-01-01T00:00:00Z", null, "orders", "eu:", "copy", "overwrite"),
+                                name, null, "2026-01-01T00:00:00Z", null, "orders", null, "eu:", "copy", "overwrite"),
                         new JobOrder.Cancel("job-1"));
     }
 
@@ -144,11 +145,17 @@ class JobsTest {
         ground.jobs.point = "2026-01-01T08:59:57.123Z";
         demo.end("completed", null);
 
-        String name = "kvrestore/undo/uid-KVRestore/undo-1";
+        String name = nameOfTheJob();
         assertThat(ground.jobs.accepted())
-                .containsExactly(
-                        new JobOrder.Restore(name, null, null, "2026-01-01T09:00:00Z", "orders", null, "copy", "keep"));
+                .containsExactly(new JobOrder.Restore(
+                        name, null, null, "2026-01-01T09:00:00Z", "orders", null, null, "copy", "keep"));
         assertThat(ground.api.get(KVRestore.class, "undo").getStatus().point()).isEqualTo(ground.jobs.point);
+    }
+
+    private String nameOfTheJob() {
+        String name = ((JobOrder.Restore) ground.jobs.accepted().getFirst()).name();
+        assertThat(name).matches("kvrestore/undo/uid-KVRestore/undo-1:[0-9a-f]{8}");
+        return name;
     }
 
     @Test

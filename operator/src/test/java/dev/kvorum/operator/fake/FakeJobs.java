@@ -24,6 +24,7 @@ public final class FakeJobs implements JobAdmin {
 
     public @Nullable List<JobsReport.OtherCluster> others;
     public boolean isSurveying;
+    public boolean isQueuing;
     public @Nullable String note;
     public @Nullable String point;
 
@@ -73,7 +74,11 @@ public final class FakeJobs implements JobAdmin {
             accepted.add(order);
             String id = "job-" + accepted.size();
             long nowMs = clock.get().toEpochMilli();
-            jobs.add(new JobReport(id, kind, name, "running", id, nowMs, nowMs, 10, 100, 9L, null, null, null));
+            jobs.add(
+                    isQueuing
+                            ? new JobReport(id, kind, name, "waiting", id, nowMs, null, 0, 0, null, null, null, null)
+                            : new JobReport(
+                                    id, kind, name, "running", id, nowMs, nowMs, 10, 100, 9L, null, null, null));
             return jobs.getLast();
         });
     }
@@ -87,7 +92,19 @@ public final class FakeJobs implements JobAdmin {
         JobReport.Cause cause = code == null ? null : new JobReport.Cause(code, "at 0000-1023.sst");
         long atMs = job.askedAtMs();
         return new JobReport(
-                job.id(), job.kind(), job.name(), phase, job.backup(), atMs, atMs, 20, 200, null, cause, note, point);
+                job.id(),
+                job.kind(),
+                job.name(),
+                phase,
+                job.backup(),
+                atMs,
+                job.beganAtMs(),
+                20,
+                200,
+                null,
+                cause,
+                note,
+                point);
     }
 
     /** The orders that had an effect. */
@@ -101,6 +118,10 @@ public final class FakeJobs implements JobAdmin {
 
     public void refuse(@Nullable String code) {
         refusal = Optional.ofNullable(code).map(why -> new NodeAdminException(why, 409, why));
+    }
+
+    public void refuseField(String field) {
+        refusal = Optional.of(new NodeAdminException(field + " is not a known field", 400, "bad_request"));
     }
 
     public void beTooOld() {

@@ -552,6 +552,7 @@ public final class Ground {
         var actor = new JobActor(calls, calls, sessions, this::write, announcer);
         made.learnUsersFrom(_ -> usersRedis.map(
                 claimed -> new Advice.Users(claimed, api.all(KVUser.class).findFirst())));
+        made.learnRestoreTargetsFrom(_ -> wishes().restoreTargets());
         made.tendBackupsBy((seen, time) -> BackupPass.run(actor, seen, settings.adminPort(), wishes(), time));
         return made;
     }

@@ -8,6 +8,8 @@ import dev.kvorum.crds.backup.KVBackupSpec;
 import dev.kvorum.crds.backup.KVRestoreSpec;
 import dev.kvorum.crds.backup.Restore;
 import dev.kvorum.crds.status.Condition;
+import dev.kvorum.keys.backup.KeyNames;
+import dev.kvorum.keys.backup.RestoreNote;
 import dev.kvorum.keys.backup.Times;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.jobs.JobOrder;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,11 +45,12 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
     public static JobRequest of(KVRestore restore) {
         KVRestoreSpec spec = restore.getSpec();
         var order = new JobOrder.Restore(
-                jobName(restore),
+                jobName(restore) + Repetition.digest(spec),
                 spec.before() == null && spec.at() == null ? spec.backup() : null,
                 inUtc(spec.before()),
                 inUtc(spec.at()),
                 spec.bucket(),
+                spec.database(),
                 spec.prefix(),
                 spec.into(),
                 spec.existing().name().toLowerCase(Locale.ROOT));
@@ -124,17 +128,48 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
         return Instant.parse(resource.getMetadata().getCreationTimestamp());
     }
 
-    public JobStatus showing(JobReport job, Instant now) {
+    public JobStatus showing(JobReport reported, Instant now) {
+        JobReport job = judged(reported);
         return new JobStatus(
                 generation(),
                 job.state(),
                 job.id(),
                 job.backup(),
                 job.point(),
+                order instanceof JobOrder.Restore restore ? restore.database() : null,
                 job.keys(),
                 job.bytes(),
                 job.secondsLeft(),
                 conditions(job.state(), Remark.of(job), now));
+    }
+
+    /** Nodes know nothing of {@code spec.merge}, and those of 0.4.0 call a restore completed that left data out. */
+    private JobReport judged(JobReport job) {
+        String words = job.cause() == null ? job.note() : job.cause().message();
+        if (!(resource.getSpec() instanceof KVRestoreSpec spec)
+                || words == null
+                || (job.state() != Phase.COMPLETED && job.state() != Phase.PARTIAL)) {
+            return job;
+        }
+        var note = new RestoreNote(words);
+        if (Boolean.TRUE.equals(spec.merge()) && note.isMerge()) {
+            return job.in(Phase.COMPLETED, null, words);
+        }
+        return note.leavesDataOut() ? job.in(Phase.PARTIAL, new JobReport.Cause("", words), null) : job;
+    }
+
+    /** The final status, without the names of keys that an operator of 0.4.0 has written into it. */
+    public Optional<JobStatus> redacted() {
+        return status().filter(_ -> hasEnded())
+                .map(last -> last.withConditions(last.conditions().stream()
+                        .map(each -> new Condition(
+                                each.type(),
+                                each.status(),
+                                each.observedGeneration(),
+                                each.lastTransitionTime(),
+                                each.reason(),
+                                KeyNames.removedFrom(each.message())))
+                        .toList()));
     }
 
     public JobStatus heldUp(Remark why, Instant now) {
@@ -146,32 +181,44 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
      * surprise months later.
      */
     public JobStatus refused(NodeAdminException e, Instant now) {
+        if (e.isMalformed() && String.valueOf(e.getMessage()).matches(".*database is not? .*field.*")) {
+            String why = "nothing was restored, because spec.database needs nodes of 0.5.0; update spec.image";
+            return in(Phase.FAILED, new Remark(Reason.NODES_TOO_OLD, why), now);
+        }
         boolean mayPass = !e.isMalformed() && !e.code().matches("bucket_unknown|no_point");
         return in(mayPass ? Phase.WAITING : Phase.FAILED, Remark.of(e), now);
     }
 
     JobStatus in(Phase phase, Remark why, Instant now) {
-        JobStatus last =
-                status().orElseGet(() -> new JobStatus(null, phase, null, null, null, null, null, null, List.of()));
+        JobStatus last = status().orElseGet(
+                        () -> new JobStatus(null, phase, null, null, null, null, null, null, null, List.of()));
         return new JobStatus(
                 generation(),
                 phase,
                 last.id(),
                 last.backup(),
                 last.point(),
+                last.database(),
                 last.keys(),
                 last.bytes(),
                 null,
                 conditions(phase, why, now));
     }
 
-    /** Flux and other tools that use kstatus take a resource for healthy unless it is Reconciling or Stalled. */
+    /**
+     * Flux and other tools that use kstatus take a resource for healthy unless it is Reconciling or Stalled. Finished
+     * is for {@code kubectl wait}, which waits for one condition only.
+     */
     private List<Condition> conditions(Phase phase, Remark why, Instant now) {
-        return phase == Phase.COMPLETED
-                ? List.of(condition("Complete", "True", why, now))
-                : List.of(
-                        condition("Complete", "False", why, now),
-                        condition(phase.isFinal() ? "Stalled" : "Reconciling", "True", why, now));
+        List<String> holding = switch (phase) {
+            case WAITING, RUNNING -> List.of("Reconciling");
+            case COMPLETED -> List.of("Finished");
+            case PARTIAL, FAILED -> List.of("Stalled", "Finished");
+        };
+        return Stream.concat(
+                        Stream.of(condition("Complete", phase == Phase.COMPLETED ? "True" : "False", why, now)),
+                        holding.stream().map(type -> condition(type, "True", why, now)))
+                .toList();
     }
 
     private Condition condition(String type, String truth, Remark why, Instant now) {

@@ -64,9 +64,21 @@ public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, W
     /** The status that an open wish is to have. Empty if its job is to be asked for now. */
     public Optional<JobStatus> statusOf(JobRequest wish) {
         return report.flatMap(jobs -> jobs.named(JobRequest.jobName(wish.resource())))
-                .map(job -> wish.showing(job, now))
+                .map(job -> wish.showing(withBlocker(job), now))
                 .or(() -> obstacle.map(why -> wish.heldUp(why, now)))
                 .or(() -> wish.isAccepted() ? Optional.of(unknown(wish)) : Optional.empty());
+    }
+
+    /** Nodes of 0.4.0 do not say what a job waits for. */
+    private JobReport withBlocker(JobReport job) {
+        return unended()
+                .filter(other -> other.state() == JobStatus.Phase.RUNNING)
+                .filter(_ -> job.state() == JobStatus.Phase.WAITING && job.cause() == null)
+                .map(other -> "it is queued behind %s %s; kvorum backup cancel %2$s ends that"
+                        .formatted(other.kind(), other.id()))
+                .map(why -> job.in(JobStatus.Phase.WAITING, new JobReport.Cause("queued", why), null))
+                .findFirst()
+                .orElse(job);
     }
 
     /** A leader that has just lost or won its office may lack the newest job, so one look is not enough. */
@@ -78,18 +90,18 @@ public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, W
     /** The orders that end the restores whose KVRestores were deleted. */
     public List<JobOrder> cancellations() {
         return unended()
-                .filter(job -> isAbandoned(String.valueOf(job.name())))
+                .filter(this::isAbandoned)
                 .<JobOrder>map(job -> new JobOrder.Cancel(job.id()))
                 .toList();
     }
 
-    private boolean isAbandoned(String name) {
-        return name.startsWith(JobRequest.OF_RESTORES)
+    private boolean isAbandoned(JobReport job) {
+        return String.valueOf(job.name()).startsWith(JobRequest.OF_RESTORES)
                 && wishes.restores()
                         .filter(all -> all.stream()
                                 .map(JobRequest::resource)
                                 .map(JobRequest::jobName)
-                                .noneMatch(name::equals))
+                                .noneMatch(job::isNamed))
                         .isPresent();
     }
 

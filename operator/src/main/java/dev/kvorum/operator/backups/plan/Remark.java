@@ -1,6 +1,7 @@
 package dev.kvorum.operator.backups.plan;
 
 import dev.kvorum.crds.backup.JobStatus;
+import dev.kvorum.keys.backup.KeyNames;
 import dev.kvorum.operator.node.NodeAdminException;
 import dev.kvorum.operator.node.jobs.JobReport;
 import dev.kvorum.operator.plan.step.Reason;
@@ -26,6 +27,7 @@ public record Remark(Reason reason, String message) {
             Reason.NODES_TOO_OLD);
 
     public Remark {
+        message = KeyNames.removedFrom(message);
         message = message.substring(0, Math.min(message.length(), MAX_CHARS));
     }
 

@@ -20,6 +20,7 @@ public sealed interface JobOrder {
             @Nullable String before,
             @Nullable String at,
             String bucket,
+            @Nullable Integer database,
             @Nullable String prefix,
             @Nullable String into,
             String existing)

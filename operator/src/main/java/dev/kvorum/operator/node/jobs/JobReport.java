@@ -45,6 +45,29 @@ public record JobReport(
         return state().isFinal();
     }
 
+    /** Whether it has this name, with or without a digest behind it. */
+    public boolean isNamed(String wanted) {
+        return name != null && (name.equals(wanted) || name.startsWith(wanted + ":"));
+    }
+
+    /** The same job, judged differently. */
+    public JobReport in(JobStatus.Phase other, @Nullable Cause why, @Nullable String noted) {
+        return new JobReport(
+                id,
+                kind,
+                name,
+                other.name(),
+                backup,
+                askedAtMs,
+                beganAtMs,
+                keys,
+                bytes,
+                secondsLeft,
+                why,
+                noted,
+                point);
+    }
+
     public Instant began() {
         return Instant.ofEpochMilli(Objects.requireNonNullElse(beganAtMs, askedAtMs))
                 .truncatedTo(ChronoUnit.SECONDS);

@@ -32,7 +32,7 @@ public record JobsReport(
 
     public Optional<JobReport> named(String name) {
         return Stream.concat(jobs.stream(), Stream.ofNullable(lastCompleted))
-                .filter(job -> name.equals(job.name()))
+                .filter(job -> job.isNamed(name))
                 .findFirst();
     }
 

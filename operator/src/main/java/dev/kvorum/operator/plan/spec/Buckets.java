@@ -207,6 +207,11 @@ public final class Buckets {
         if (!asked.isEmpty()) {
             return "the operator deletes " + String.join(", ", asked) + " as soon as no backup or restore needs it";
         }
+        Optional<String> listing = RestoredBuckets.nextStep(
+                seen, HeldBuckets.of(seen).values().stream().filter(bucket -> !isListed(seen, bucket)));
+        if (listing.isPresent()) {
+            return listing.get();
+        }
         return first.id() == null
                 ? "update the nodes before you delete one"
                 : "`kubectl -n " + seen.cluster().namespace() + " annotate --overwrite kvc/"

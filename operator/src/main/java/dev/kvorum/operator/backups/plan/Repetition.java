@@ -1,0 +1,98 @@
+package dev.kvorum.operator.backups.plan;
+
+import dev.kvorum.crds.KVRestore;
+import dev.kvorum.crds.backup.JobStatus;
+import dev.kvorum.crds.backup.KVRestoreSpec;
+import dev.kvorum.operator.node.BootstrapDocument;
+import dev.kvorum.operator.node.jobs.JobOrder;
+import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.step.Reason;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Recognises a KVRestore that has been created again with the same name and spec, and would write old data over newer.
+ * A saved copy has the operator's mark. A manifest has none, but the nodes know its job, unless they were recovered
+ * after a disaster; then it has arrived before their bootstrap.
+ */
+public record Repetition(JobRequest wish) {
+
+    /** The annotation with the name of the job. */
+    private static final String MARK = "kvorum.dev/job";
+
+    /** Velero's label, for copies from before the operator marked them. */
+    private static final String OF_VELERO = "velero.io/restore-name";
+
+    /** Ends the name of a restore's job, so that a changed spec under the same name is a new request. */
+    static String digest(KVRestoreSpec spec) {
+        Object[] fields = {
+            spec.backup(),
+            spec.before(),
+            spec.at(),
+            spec.bucket(),
+            spec.database(),
+            spec.prefix(),
+            spec.into(),
+            spec.existing().name(),
+            spec.merge()
+        };
+        return ":" + HexFormat.of().toHexDigits(Arrays.hashCode(fields));
+    }
+
+    /** The status of a restore that must not run. */
+    public Optional<JobStatus> refusal(Observed seen, JobsSeen jobs) {
+        if (!(wish.order() instanceof JobOrder.Restore)) {
+            return Optional.empty();
+        }
+        return jobs.report().stream()
+                .flatMap(all -> all.jobs().stream())
+                .filter(job -> job.beganAtMs() != null && repeats(String.valueOf(job.name())))
+                .map(job -> "a KVRestore of this name and spec has run at " + job.began())
+                .findFirst()
+                .or(() -> Optional.of("it is a saved copy of an earlier KVRestore")
+                        .filter(_ -> isCopy()))
+                .or(() -> seen.document()
+                        .map(BootstrapDocument::origin)
+                        .filter(origin -> wish.made().toEpochMilli() < origin.restoredAtMs())
+                        .map(_ -> "it was created before the cluster was recovered from a backup"))
+                .map(why -> "nothing was restored, because " + why
+                        + "; delete it, or to restore again, create it under another name")
+                .map(why -> wish.in(JobStatus.Phase.FAILED, new Remark(Reason.RESTORE_REPEATED, why), jobs.now()));
+    }
+
+    /** The patch that marks the KVRestore, if it needs one. */
+    public Optional<KVRestore> mark() {
+        if (!(wish.order() instanceof JobOrder.Restore order) || order.name().equals(marked()) || isCopy()) {
+            return Optional.empty();
+        }
+        var patch = new KVRestore();
+        patch.getMetadata().setNamespace(metadata().getNamespace());
+        patch.getMetadata().setName(metadata().getName());
+        patch.getMetadata().setUid(metadata().getUid());
+        patch.getMetadata().setAnnotations(Map.of(MARK, order.name()));
+        return Optional.of(patch);
+    }
+
+    private boolean isCopy() {
+        return marked().isEmpty() ? metadata().getLabels().containsKey(OF_VELERO) : repeats(marked());
+    }
+
+    /** The jobs of 0.4.0 have no digest. */
+    private boolean repeats(String job) {
+        return job.startsWith(JobRequest.OF_RESTORES + metadata().getName() + "/")
+                && !job.startsWith(JobRequest.jobName(wish.resource()))
+                && (!job.contains(":")
+                        || job.endsWith(digest((KVRestoreSpec) wish.resource().getSpec())));
+    }
+
+    private String marked() {
+        return metadata().getAnnotations().getOrDefault(MARK, "");
+    }
+
+    private ObjectMeta metadata() {
+        return wish.resource().getMetadata();
+    }
+}
