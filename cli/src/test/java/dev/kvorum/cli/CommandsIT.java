@@ -3,7 +3,11 @@ package dev.kvorum.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.kvorum.cli.output.Json;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 final class CommandsIT {
@@ -269,7 +274,7 @@ final class CommandsIT {
                         "",
                         "TIME BUCKET EVENT TO UNDO IT",
                         "T1 shop 12345 deletions no earlier point; use --before",
-                        "T5 redis flush of database 3 --at T4");
+                        "T5 redis flush of database 3 --at T4 --database 3");
         assertThat(Json.parse(kube.run("backup points -o json").out()).at("/events/1/before"))
                 .hasToString("\"T4\"");
 
@@ -363,6 +368,94 @@ final class CommandsIT {
 
         assertThat(kube.run("backup cancel j").out())
                 .isEqualTo("The restore is completed: 3 keys (the nodes have read 9 B).\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "NOT all data is back: 1 key exists already, and was kept, and it differs from the backup|1|0",
+                "8 keys exist already, and were kept|1|0",
+                "no key was restored, because the backup has no key in bucket a|1|1",
+                "NOT all data is back: 1 key exists already, and was kept; 2 keys had siblings|1|1",
+                "1 function library was not restored|1|1",
+                "1 key exists already, with the same value; 1 key has expired since, and was not restored|0|0"
+            })
+    void aRestoreThatLeavesDataOutFailsAlsoIfAnOlderOperatorCallsItComplete(String note, int plain, int merging)
+            throws Exception {
+        kube.has(
+                "kvrestores_any",
+                "{'kind':'KVRestore','status':{'phase':'Completed','conditions':[{'type':'Complete',"
+                        + "'message':'restore j has completed with 3 keys: " + note + "'}]}}");
+
+        assertThat(kube.run("restore -b a").code()).isEqualTo(plain);
+        assertThat(kube.run("restore -b a --merge").code()).isEqualTo(merging);
+    }
+
+    @Test
+    void onlyWhoeverMayAskTheNodesSeesTheKeysOfAPartialRestore() throws Exception {
+        kube.has(
+                "kvrestores_any",
+                "{'kind':'KVRestore','status':{'phase':'Partial','id':'j','conditions':[{'type':'Complete',"
+                        + "'message':'restore j is partial: 1 key does not fit the bucket'}]}}");
+        kube.answers.put("GET /admin/v1/jobs/j", "200 {'cause':{'message':'1 key does not fit, such as cart:7'}}");
+        assertThat(kube.run("restore -b a").err()).contains("cart:7");
+
+        kube.has("secrets_demo-admin.forbidden", "");
+        Run restricted = kube.run("restore -b a --merge");
+        assertThat(restricted.code()).isEqualTo(1);
+        assertThat(restricted.err()).endsWith("1 key does not fit the bucket\n");
+    }
+
+    @Test
+    void aDatabaseIsNeverSilentlyIgnored() throws Exception {
+        assertThat(kube.run("restore -b a --database 16").code()).isEqualTo(2);
+        kube.has("pruned", "{'spec':{'bucket':'a'}}");
+        assertThat(kube.run("restore -b a --database 3").err()).contains("CRD is too old for --database");
+        assertThat(kube.written()).isEmpty();
+
+        Files.delete(directory.resolve("pruned"));
+        kube.has("kvrestores_any", "{'kind':'KVRestore','status':{'phase':'Completed'}}");
+        assertThat(kube.run("restore -b a --database 3").err()).contains("operator does not know --database");
+        kube.has("kvrestores_any", "{'kind':'KVRestore','status':{'phase':'Completed','database':3}}");
+        assertThat(kube.run("restore -b a --database 3").code()).isZero();
+        assertThat(kube.written()).contains("'database':3");
+    }
+
+    @Test
+    void anEarlierBackupOfTheSameNameDoesNotPassForANewOne() throws Exception {
+        HttpServer node = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+        node.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.sendResponseHeaders(200, 0);
+                String job = "{'id':'j','kind':'backup','name':'a','phase':'completed'}";
+                exchange.getResponseBody().write(job.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+            }
+        });
+        node.start();
+        try {
+            String server =
+                    "--admin-server=http://127.0.0.1:" + node.getAddress().getPort();
+            Run run = Run.of("backup", "now", "--name=a", server);
+
+            assertThat(run.code()).isEqualTo(1);
+            assertThat(run.err()).contains("no backup was taken");
+        } finally {
+            node.stop(0);
+        }
+    }
+
+    @Test
+    void aListWithUnreadableBackupsFails() {
+        kube.answers.put(
+                "GET /admin/v1/backups",
+                "200 {'backups':[{'id':'good'}],'unreadable':[{'id':'bad','cause':{'message':'it is damaged'}}]}");
+
+        Run run = kube.run("backup list");
+
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.out()).contains("good");
+        assertThat(run.err()).contains("bad: it is damaged");
     }
 
     @Test

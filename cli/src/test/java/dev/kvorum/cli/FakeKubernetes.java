@@ -44,10 +44,14 @@ final class FakeKubernetes implements AutoCloseable {
             case $1 in
               config) printf shop ;;
               get)
-                file=$(echo "$3" | sed 's,.*/namespaces/shop/,,; s,?.*,,' | tr / _)
+                file=$(echo "$3" | sed 's,.*/namespaces/shop/,,; s,?.*,,; s,manual-.*,any,' | tr / _)
                 [ ! -f "$file.forbidden" ] || { echo 'Error from server (Forbidden)' >&2; exit 1; }
                 cat "$file" || { echo 'Error from server (NotFound)' >&2; exit 1; } ;;
-              create) tee -a written ;;
+              create)
+                case $* in
+                  *--dry-run=server*) sent=$(cat); cat pruned 2>/dev/null || printf %s "$sent" ;;
+                  *) tee -a written ;;
+                esac ;;
               port-forward)
                 port=$(cat "${4#pod/}.port") || exit 1
                 echo $$ >>tunnels

@@ -102,9 +102,11 @@ final class Report {
         }
     }
 
-    /** A script can log any key or value, and a restore names the keys that it leaves out. */
+    /** A script can log any key or value, and nodes of 0.4.0 name damaged keys and those of a restore. */
     private static String withoutKeys(String log) {
-        return log.replaceAll("(a script logs:|keys do not fit bucket|, for example(?= ')).*", "$1");
+        return log.replaceAll(
+                "(a script logs:|keys do not fit bucket|no key with the prefix|the object \\d+/|, for example(?= ')).*",
+                "$1");
     }
 
     private String addNode(String node) {

@@ -17,6 +17,9 @@ public interface KubeApi {
 
     String create(String path, JsonNode object);
 
+    /** Returns what {@link #create} would store, and stores nothing. */
+    String dryRun(String path, JsonNode object);
+
     void delete(String path);
 
     /** Applies a merge patch. */

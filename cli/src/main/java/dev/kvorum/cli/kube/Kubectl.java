@@ -59,6 +59,12 @@ public record Kubectl(List<String> program) implements KubeApi {
     }
 
     @Override
+    public String dryRun(String path, JsonNode object) {
+        return run(object.toString(), "create", "--validate=false", "--dry-run=server", "--output=json", "--filename=-")
+                .required();
+    }
+
+    @Override
     public void delete(String path) {
         run("", "delete", "--raw", path).required();
     }

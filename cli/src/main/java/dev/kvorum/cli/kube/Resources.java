@@ -133,8 +133,16 @@ public record Resources(KubeApi api, String namespace, String name) {
 
     /** Creates an object of Kvorum's group; {@code kind} is spelled as in a manifest. */
     public JsonNode create(String kind, String object, JsonNode spec) {
-        return Json.parse(api.create(
-                Kind.valueOf(kind.toUpperCase(Locale.ROOT) + "S").path(namespace), manifest(kind, object, spec)));
+        return Json.parse(api.create(pathOf(kind), manifest(kind, object, spec)));
+    }
+
+    /** What {@link #create} would store. */
+    public JsonNode dryRun(String kind, String object, JsonNode spec) {
+        return Json.parse(api.dryRun(pathOf(kind), manifest(kind, object, spec)));
+    }
+
+    private String pathOf(String kind) {
+        return Kind.valueOf(kind.toUpperCase(Locale.ROOT) + "S").path(namespace);
     }
 
     public ObjectNode manifest(String kind, String object, JsonNode spec) {

@@ -46,6 +46,11 @@ public final class StandInApi implements KubeApi {
     }
 
     @Override
+    public String dryRun(String path, JsonNode object) {
+        return create(path + "?dryRun=All", object);
+    }
+
+    @Override
     public void delete(String path) {
         required(send("DELETE", path, ""));
     }

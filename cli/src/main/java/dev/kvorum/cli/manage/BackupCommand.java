@@ -47,6 +47,12 @@ public final class BackupCommand extends JobCommand {
         Answer answer = connection().send(Request.admin("GET", "backups").timeout(Duration.ofMinutes(2)));
         List<String> titles = List.of("ID", "NAME", "PHASE", "PARENT", "KEYS", "SIZE", "CLUSTER");
         terminal().show(answer.json(), all -> Text.table(titles, Json.items(all, "backups"), BackupCommand::row));
+        List<String> unreadable = Json.items(answer.json(), "unreadable").stream()
+                .map(each -> Json.text(each, "id") + ": " + Json.text(each, "cause", "message"))
+                .toList();
+        if (!unreadable.isEmpty()) {
+            throw new FailedException("these backups cannot be read: " + String.join("; ", unreadable));
+        }
     }
 
     private static List<String> row(JsonNode backup) {

@@ -22,18 +22,26 @@ import java.util.regex.Pattern;
 abstract class JobCommand extends Subcommand {
 
     private static final int MAX_SILENT_LOOKS = 30;
+    private static final String UNNAMED = "manual-";
 
     /** What the operator puts before the sentence with which a node has refused a job. */
     private static final Pattern REFUSAL = Pattern.compile("^\\S+/admin/v1/\\S+ answered 4\\d\\d: ");
 
     /** A name under which the cluster recognises a repeated request. */
     static String newName() {
-        return "manual-" + UUID.randomUUID().toString().substring(0, 8);
+        return UNNAMED + UUID.randomUUID().toString().substring(0, 8);
     }
 
     /** Asks the nodes for a job. */
     final JsonNode order(Request request, Waiting waiting) {
         JsonNode job = connection().send(request.timeout(Duration.ofMinutes(1))).json();
+        if (Json.text(job, "kind").equals("backup")
+                && !isOpen(job)
+                && !Json.text(job, "name").startsWith(UNNAMED)) {
+            // The nodes answer a known name with its job, which may be days old.
+            throw new FailedException("no backup was taken, because " + Json.text(job, "id") + " has the name "
+                    + Json.text(job, "name") + " already; choose another");
+        }
         return follow(job, () -> connection().admin("jobs/" + Request.escape(Json.text(job, "id"))), waiting);
     }
 
@@ -47,11 +55,6 @@ abstract class JobCommand extends Subcommand {
                         kind == Kind.KVBACKUPS ? "KVBackup" : "KVRestore",
                         name,
                         spec.put("cluster", resources().name()));
-        if (spec.has("at") && !created.path("spec").has("at")) {
-            // The API server has dropped the field, and the operator would restore the latest backup.
-            resources().delete(kind, name);
-            throw new FailedException("the KVRestore CRD is too old for --at; upgrade the chart");
-        }
         terminal().note("Created " + kind.plural() + "/" + name + ".");
         return follow(asJob(created), () -> asJob(resources().require(kind, name)), waiting);
     }
@@ -80,11 +83,16 @@ abstract class JobCommand extends Subcommand {
     }
 
     private JsonNode follow(JsonNode begun, Supplier<JsonNode> look, Waiting waiting) {
-        JsonNode job = waiting.returnsAtOnce || !isOpen(begun) ? begun : awaitEnd(look);
+        JsonNode job = judged(waiting.returnsAtOnce || !isOpen(begun) ? begun : awaitEnd(look));
         terminal().show(job, JobCommand::describe);
-        if (Json.text(job, "phase").matches("failed|partial")) {
+        if (!isOpen(job) && !Json.text(job, "phase").equals("completed")) {
             throw new FailedException(job.at("/cause/message").asText("it has not completed"));
         }
+        return job;
+    }
+
+    /** The job as it is shown, and as it decides the exit code. */
+    JsonNode judged(JsonNode job) {
         return job;
     }
 

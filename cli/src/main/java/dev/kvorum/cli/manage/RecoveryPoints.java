@@ -57,11 +57,13 @@ final class RecoveryPoints {
 
     private static List<String> event(JsonNode event) {
         String database = event.hasNonNull("database") ? " of database " + Json.text(event, "database") : "";
+        String only = event.hasNonNull("database") ? " --database " + Json.text(event, "database") : "";
         String kind = Json.text(event, "kind");
         return List.of(
                 Json.text(event, "time"),
                 Json.text(event, "bucket"),
                 kind.equals("deletions") ? Json.text(event, "deletions") + " deletions" : kind + database,
-                event.hasNonNull("before") ? "--at " + Json.text(event, "before") : "no earlier point; use --before");
+                (event.hasNonNull("before") ? "--at " + Json.text(event, "before") : "no earlier point; use --before")
+                        + only);
     }
 }
