@@ -80,8 +80,7 @@ final class Buckets {
             return refuse(
                     RefusalCode.BUCKET_FIXED,
                     "write of bucket " + settings.name() + " is " + before.write() + " and may only fall, not rise to "
-                            + settings.write()
-                            + ": earlier writes are on fewer replicas; declare another bucket and copy");
+                            + settings.write() + ": earlier writes are on fewer replicas; declare another bucket");
         }
         String fixed = fixedTrait(before, settings);
         return fixed == null

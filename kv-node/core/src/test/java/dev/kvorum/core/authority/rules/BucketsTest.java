@@ -59,6 +59,16 @@ class BucketsTest {
                 .isEqualTo(3);
     }
 
+    /** A refusal is part of the replicated state, so nodes of all releases must word it alike. */
+    @Test
+    void aHigherWriteLevelIsRefusedInTheWordsOfEarlierReleases() {
+        assertThat(cluster.apply(new AlterBucket(bucket("default", Level.ALL, Level.ALL))))
+                .isEqualTo(new Refused(
+                        RefusalCode.BUCKET_FIXED,
+                        "write of bucket default is quorum and may only fall, not rise to all: earlier writes are on"
+                                + " fewer replicas; declare another bucket"));
+    }
+
     @Test
     void aBucketKeepsItsWayWithConflicts() {
         BucketSettings other =
