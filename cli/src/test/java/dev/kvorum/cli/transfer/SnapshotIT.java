@@ -126,6 +126,22 @@ class SnapshotIT extends OnServers {
     }
 
     @Test
+    void aClientCannotTakeSnapshotsWithoutAPause() {
+        for (String name : List.of("redis", "second")) {
+            try (Session client = Servers.bucket(name)) {
+                assertThat(IntStream.range(0, 100)
+                                .mapToObj(_ -> client.attempt(List.of(
+                                                Words.of("KV.SNAPSHOT", "BEGIN", "ONE", ""),
+                                                Words.of("KV.SNAPSHOT", "AWAIT")))
+                                        .error()
+                                        .orElse("")))
+                        .as(name)
+                        .anyMatch(error -> error.contains("rests after a snapshot"));
+            }
+        }
+    }
+
+    @Test
     void aTruncatedFileChangesNoKey() throws IOException {
         fill("cache", 1);
         for (String name : List.of("all.jsonl", "all.csv")) {

@@ -394,6 +394,10 @@ public final class NodeStorage implements AutoCloseable {
         return open.space().full();
     }
 
+    public boolean nearlyFull() {
+        return open.space().nearlyFull();
+    }
+
     public Room room() {
         return open.space().room();
     }

@@ -621,6 +621,11 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         return store != null && store.full();
     }
 
+    boolean isNearlyFull() {
+        NodeStorage store = storage;
+        return store != null && store.nearlyFull();
+    }
+
     @Override
     public long unlinkedMs(NodeId member) {
         Identity own = identity;

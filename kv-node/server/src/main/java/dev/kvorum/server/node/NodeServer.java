@@ -97,7 +97,8 @@ public final class NodeServer {
                 () -> process.loops().stream().mapToLong(Loop::cacheBytes).sum());
         this.tools = new Tools(
                 process, contexts.data().getLast(), process.ownCluster().peers(), store);
-        tools.snapshots.holdIn(new HeldSnapshots(contexts.data().getLast(), process, process.cuts())::answer);
+        tools.snapshots.holdIn(
+                new HeldSnapshots(contexts.data().getLast(), process, process.cuts(), process::isNearlyFull)::answer);
         this.adminDoor = new AdminDoor(
                 vertx,
                 config,

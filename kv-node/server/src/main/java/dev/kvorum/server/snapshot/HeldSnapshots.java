@@ -18,11 +18,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * This node's parts of the snapshots of exports. It takes the same cuts as for a backup, and releases them when nobody
- * asks any more, or the disk is full. For one event loop.
+ * asks any more, or the disk is nearly full. For one event loop.
  */
 public final class HeldSnapshots {
 
@@ -36,8 +37,11 @@ public final class HeldSnapshots {
     private static final int MAX_CATCH_UPS = 16;
     private static final int POLL_MS = 500;
 
-    /** After a closing, clients get so many times its duration before the next. */
-    private static final int REST_FACTOR = 4;
+    /** After a snapshot is taken or lost, the next waits for so many times its duration. */
+    private static final int REST_FACTOR = 2;
+
+    /** The same, in addition, for the time in which it has held writes. */
+    private static final int CLOSING_REST_FACTOR = 4;
 
     private static final int CLOSING = 1;
 
@@ -49,16 +53,18 @@ public final class HeldSnapshots {
     private final Context context;
     private final NodeView node;
     private final Cuts cuts;
+    private final BooleanSupplier isNearlyFull;
     private final Map<Long, Held> byId = new HashMap<>();
     private long restUntilMs = Long.MIN_VALUE;
 
     /** The cuts of backups count upwards. */
     private long lastCut;
 
-    public HeldSnapshots(Context context, NodeView node, Cuts cuts) {
+    public HeldSnapshots(Context context, NodeView node, Cuts cuts, BooleanSupplier isNearlyFull) {
         this.context = context;
         this.node = node;
         this.cuts = cuts;
+        this.isNearlyFull = isNearlyFull;
     }
 
     public Future<Answer> answer(long id, SnapshotQuestion question) {
@@ -96,16 +102,26 @@ public final class HeldSnapshots {
         } else if (byId.size() >= MAX_SNAPSHOTS
                 || byId.values().stream().filter(held -> held.number == number).count() >= MAX_OF_BUCKET) {
             return "holds too many snapshots for other exports";
-        } else if (Clock.nowMs() < restUntilMs || byId.values().stream().anyMatch(Held::isBeingTaken)) {
+        } else if (byId.values().stream().anyMatch(Held::isBeingTaken)) {
             return "is taking a snapshot for another export";
         }
+        Held first = byId.values().stream()
+                .filter(each -> each.number == number && each.awaitsProof && each.whyLost == null)
+                .findAny()
+                .orElse(null);
+        if (first != null) {
+            first.awaitsProof = false;
+        } else if (Clock.nowMs() < restUntilMs) {
+            return "rests after a snapshot";
+        }
         Held held = new Held(number, founded.buckets().get(number), orders);
+        held.awaitsProof = first == null && !held.bucket.isLed();
         byId.put(id, held);
         held.timer = context.owner().setPeriodic(1_000, _ -> {
             if (Clock.nowMs() - held.heardMs > LEASE_MS) {
                 forget(id, held);
-            } else if (node.isFull()) {
-                held.lose("has given up the snapshot, because its disk is full");
+            } else if (isNearlyFull.getAsBoolean()) {
+                held.lose("has given up the snapshot, because its disk is nearly full");
             }
         });
         held.goOn();
@@ -118,6 +134,11 @@ public final class HeldSnapshots {
         held.lose("has released the snapshot");
     }
 
+    private void rest(int factor, long sinceMs) {
+        long nowMs = Clock.nowMs();
+        restUntilMs = Math.max(restUntilMs, nowMs) + factor * (nowMs - sinceMs + 1);
+    }
+
     private static Answer lost(String why) {
         return Answer.error(SnapshotQuestion.LOST + why);
     }
@@ -127,10 +148,14 @@ public final class HeldSnapshots {
         long heardMs;
         long timer;
 
+        /** A second cut proves that a quorum bucket is quiet. It follows at once, and the rest is for both. */
+        boolean awaitsProof;
+
         private final BucketSettings bucket;
         private final List<CutOrder> orders;
         private final List<Cuts.Asked> asked = new ArrayList<>();
         private final Map<Integer, PinnedShard> pinned = new HashMap<>();
+        private final long begunMs = Clock.nowMs();
         private Promise<Void> news = Promise.promise();
         private int stage;
         private int passed;
@@ -178,7 +203,7 @@ public final class HeldSnapshots {
 
         private void restIfClosed() {
             if (stage == CLOSING && whyLost == null) {
-                restUntilMs = Clock.nowMs() + REST_FACTOR * (Clock.nowMs() - closedAtMs);
+                rest(CLOSING_REST_FACTOR, closedAtMs);
             }
         }
 
@@ -203,6 +228,9 @@ public final class HeldSnapshots {
             SlotExport pin = cut.export();
             if (cut.result() instanceof CutResult.Taken taken && pin != null) {
                 pinned.put(order.shard(), new PinnedShard(pin, order.slots(), taken.marks(), bucket));
+                if (whyLost == null && !isBeingTaken()) {
+                    rest(REST_FACTOR, begunMs);
+                }
                 onPassed();
             } else if (cut.result().equals(CutResult.Refused.LACKS_REPLICAS)) {
                 lose("lacks replicas or a leader for shard " + order.shard());
@@ -233,6 +261,9 @@ public final class HeldSnapshots {
                 return;
             }
             restIfClosed();
+            if (isBeingTaken()) {
+                rest(REST_FACTOR, begunMs);
+            }
             whyLost = why;
             for (Cuts.Asked cut : asked) {
                 if (!cut.end().isDone()) {

@@ -51,6 +51,11 @@ public final class DiskSpace {
         return room() != Room.AMPLE;
     }
 
+    /** Whether less than half a reserve is left before {@link #full}, so that what can be freed should be. */
+    public boolean nearlyFull() {
+        return full() || freeBytes - reserveBytes() < reserveBytes() / 2;
+    }
+
     public Room room() {
         return isStalled ? Room.NONE : room;
     }

@@ -18,4 +18,14 @@ class DiskSpaceTest {
         DiskSpace space = new DiskSpace(directory, 256 * MIB, 50);
         assertThat(space.reserveBytes(volumeMib * MIB, tablesMib * MIB)).isEqualTo(reserveMib * MIB);
     }
+
+    @ParameterizedTest
+    @CsvSource({"50, false, false", "80, true, false", "120, true, true"})
+    void aDiskIsNearlyFullBeforeItRefusesWrites(
+            long percentOfFree, boolean isNearlyFull, boolean isFull, @TempDir Path directory) throws IOException {
+        long freeBytes = new DiskSpace(directory, 0, 0).freeBytes();
+        DiskSpace space = new DiskSpace(directory, freeBytes / 100 * percentOfFree, 0);
+        assertThat(space.nearlyFull()).isEqualTo(isNearlyFull);
+        assertThat(space.full()).isEqualTo(isFull);
+    }
 }
