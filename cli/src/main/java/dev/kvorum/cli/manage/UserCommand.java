@@ -9,6 +9,7 @@ import dev.kvorum.cli.kube.Kind;
 import dev.kvorum.cli.kube.Resources;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
+import dev.kvorum.cli.output.MisuseException;
 import dev.kvorum.cli.output.Text;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -59,6 +60,10 @@ public final class UserCommand extends Subcommand {
             @Option(names = "--dry-run", description = "Only print the KVUser manifest.") boolean isDry) {
         fields.check();
         ObjectNode user = fields.document();
+        if (fields.makesPrivate
+                && (fields.bucket.isEmpty() || isDry || connection().resources().isPresent())) {
+            throw new MisuseException("--private needs --bucket, and a cluster that is named by its address");
+        }
         if (isDry || connection().resources().isPresent()) {
             user.putObject("cluster").put("name", resources().name());
             if (isDry) {
@@ -75,15 +80,31 @@ public final class UserCommand extends Subcommand {
             declareRedis(name, fields);
             putWithNewPassword(name, fields.documentWith(name));
         } else {
+            if (fields.makesPrivate) {
+                markPrivate(fields.bucket);
+            }
             putWithNewPassword(name, user);
         }
+    }
+
+    /** A user's Redis that was restored from a backup of release 0.4.0 has no mark. */
+    private void markPrivate(String name) {
+        ObjectNode bucket = Json.items(connection().admin("node"), "buckets").stream()
+                .filter(each -> Json.text(each, "name").equals(name))
+                .findFirst()
+                .orElseThrow(() -> new FailedException("there is no bucket " + name))
+                .deepCopy();
+        connection()
+                .send(Request.admin("PUT", "buckets/" + name).body(bucket.put("private", true)))
+                .json();
     }
 
     /** An existing bucket may hold another application's keys, so the user does not get it unasked. */
     private void declareRedis(String name, UserFields fields) {
         if (connection().admin("node").path("buckets").findValuesAsText("name").contains(name)) {
             throw new FailedException("the bucket " + name + " exists already; to give it to the user, replace "
-                    + (fields.hasShardedRedis ? "--sharded-redis" : "--redis") + " with --bucket " + name);
+                    + (fields.hasShardedRedis ? "--sharded-redis" : "--redis") + " with --bucket " + name
+                    + " --private");
         }
         ObjectNode bucket = Json.object().put("name", name).put("redis", true);
         if (fields.hasShardedRedis) {

@@ -27,6 +27,9 @@ final class UserFields {
     @Option(names = "--redis", description = "The same, but in a single shard, which suits about 1 GB.")
     boolean hasOwnRedis;
 
+    @Option(names = "--private", description = "Without Kubernetes: close --bucket to anonymous clients, permanently.")
+    boolean makesPrivate;
+
     @Option(names = "--read", paramLabel = "BUCKET[/PREFIX]", description = "Grant read permission. Repeatable.")
     List<String> reads = new ArrayList<>();
 
