@@ -103,6 +103,18 @@ final class CommandsIT {
     }
 
     @Test
+    void onlyAPublishedCaIsSwitchedTo() throws Exception {
+        Run early = kube.run("keys switch-ca");
+        assertThat(early.code()).isOne();
+        assertThat(early.err()).contains("no new CA is published", "keys replace-ca");
+        assertThat(kube.written()).isEmpty();
+
+        kube.hasCondition("{'type':'Secure','message':'kvorum keys switch-ca does it now'}");
+        assertThat(kube.run("keys switch-ca").code()).isZero();
+        assertThat(kube.written().toString()).contains("switch-ca");
+    }
+
+    @Test
     void aUserIsRotatedAndDeletedOnlyOnceTheOperatorHasDoneIt() throws Exception {
         kube.has("kvusers_app", "{'spec':{'cluster':'demo'},'status':{'binding':{'name':'app-kvuser'}}}");
         kube.willHave("secrets_app-kvuser", "{'data':{'password':'bmV3'}}");

@@ -3,6 +3,7 @@ package dev.kvorum.cli.manage;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.cli.frame.Subcommand;
 import dev.kvorum.cli.kube.Kind;
+import dev.kvorum.cli.kube.Resources;
 import dev.kvorum.cli.output.FailedException;
 import dev.kvorum.cli.output.Json;
 import dev.kvorum.cli.output.MisuseException;
@@ -18,6 +19,8 @@ import picocli.CommandLine.Parameters;
 /** Writes keys and certificates into a directory, or asks the operator for new ones. */
 @Command(name = "keys", description = "Create or rotate the nodes' keys and certificates.")
 public final class KeysCommand extends Subcommand {
+
+    private static final int MAX_LOOKS = 30;
 
     @Command(description = "Without Kubernetes: write a CA and the nodes' keys directory.")
     void init(
@@ -61,7 +64,26 @@ public final class KeysCommand extends Subcommand {
 
     @Command(name = "switch-ca", description = "Ask the operator to serve the certificate of a newly published CA now.")
     void switchCa() {
-        ask("switch-ca", "If a new CA is published, the nodes switch to it now. Applications need the present ca.crt.");
+        for (int looks = 0; !isCaPublished(looks); looks++) {
+            pause();
+        }
+        ask("switch-ca", "The nodes switch to the new CA now. Applications need the present ca.crt.");
+    }
+
+    /** Fails unless the operator may still be about to publish a CA that was asked for, or supplied, just now. */
+    private boolean isCaPublished(int looks) {
+        JsonNode cluster = resources().cluster();
+        if (Json.text(Resources.condition(cluster, "Secure"), "message").contains("keys switch-ca")) {
+            return true;
+        }
+        String own = Json.text(cluster, "spec", "security", "certificateSecret");
+        boolean mayCome = !own.isEmpty() || cluster.at("/metadata/annotations").has("kvorum.dev/replace-ca");
+        if (!mayCome || looks == MAX_LOOKS) {
+            throw new FailedException("no new CA is published, so there is none to switch to; first "
+                    + (own.isEmpty() ? "run kvorum keys replace-ca" : "update the Secret " + own)
+                    + ", and wait until the condition Secure names the time of the switch");
+        }
+        return false;
     }
 
     private void requireOperatorsCertificate() {
