@@ -221,6 +221,8 @@ public final class ImportCommand extends TransferCommand {
         try (follow) {
             if (prunes) {
                 follow.prune();
+            } else if (keeps) {
+                follow.keep();
             }
             if (trustsNotifications) {
                 follow.trustNotifications();

@@ -52,6 +52,7 @@ public final class Follow implements AutoCloseable {
     private Census census = new Census(new TreeMap<>());
     private Phase phase = Phase.COPYING;
     private boolean knowsForeignKeys;
+    private boolean keeps;
     private boolean trustsNotifications;
     private boolean hasWarned;
     private long passNs = System.nanoTime();
@@ -96,6 +97,11 @@ public final class Follow implements AutoCloseable {
     public void prune() {
         knowsForeignKeys = true;
         functions.prune();
+    }
+
+    /** The keys that the bucket had before are wanted. */
+    public void keep() {
+        keeps = true;
     }
 
     /** Takes the user's word that notifications cover all types, where Redis hides their setting. */
@@ -450,7 +456,7 @@ public final class Follow implements AutoCloseable {
             throw mayHaveMissedWrites()
                     ? Feed.unannounced(" (" + difference.get() + ")")
                     : new TransferException("Redis has changed without announcing it (" + difference.get()
-                            + "), as by SWAPDB or a flush; import again with --prune");
+                            + "), as by SWAPDB or a flush; " + FormerKeys.remedy(keeps));
         }
     }
 

@@ -41,6 +41,13 @@ public record FormerKeys(RedisSource redis, Bucket bucket) {
                 + " To add Redis's keys to other data, add --keep");
     }
 
+    /** How to mend an inexact copy. Pruning would delete the keys that the user has asked to keep. */
+    static String remedy(boolean keeps) {
+        return keeps
+                ? "import again with --keep (keys that Redis has deleted meanwhile may remain in the bucket)"
+                : "import again with --prune";
+    }
+
     /** Deletes the keys that Redis lacks, as long as Redis has this identity: after a restart it may lack all. */
     void prune(String identity, Tally tally) {
         Batches batches = new Batches(bucket);

@@ -55,8 +55,7 @@ public final class SinglePass {
         redis.fitTo(bucket.databases());
         redis.awaitLoaded();
         String identity = redis.identity();
-        // The writes since an earlier run were not counted, and a provider may always show 0.
-        Optional<String> changes = redis.changeCount().filter(count -> !resumes && !count.startsWith("0@"));
+        Optional<String> changes = redis.changeCount();
         Import loader = new Import(bucket, progress, tally);
         if (prunes) {
             Functions functions = new Functions(bucket);
@@ -67,12 +66,36 @@ public final class SinglePass {
         if (prunes) {
             former.prune(identity, tally);
         }
-        if (!isLive && tally.problems() == 0 && (changes.isEmpty() || !changes.equals(redis.changeCount()))) {
-            difference()
+        if (!isLive && tally.problems() == 0) {
+            signOfWrite(changes, resumes)
                     .ifPresent(found -> tally.problem("Redis or the bucket was written during the import (" + found
-                            + "). Stop the writers and import again with --prune, or use --follow. If an inexact copy"
-                            + " is enough, add --live"));
+                            + "). Stop the writers and " + FormerKeys.remedy(keeps)
+                            + ", or use --follow. If an inexact copy is enough, add --live"));
         }
+    }
+
+    private Optional<String> signOfWrite(Optional<String> atStart, boolean resumes) {
+        Optional<String> afterCopy = redis.changeCount();
+        // The writes since an earlier run were not counted, and a provider may always show 0.
+        if (!resumes && atStart.filter(count -> !count.startsWith("0@")).isPresent() && atStart.equals(afterCopy)) {
+            return Optional.empty();
+        }
+        // The comparison misses a write behind it, and takes a deleted key for one that is to be kept.
+        return difference()
+                .or(() -> (keeps && showsWrite(atStart, afterCopy)) || showsWrite(afterCopy, redis.changeCount())
+                        ? Optional.of("Redis's count of changes has risen")
+                        : Optional.empty());
+    }
+
+    /** A save resets the count, and that of a shared Redis includes the other databases. */
+    private boolean showsWrite(Optional<String> before, Optional<String> after) {
+        return !redis.isShared()
+                && !before.equals(after)
+                && before.map(SinglePass::saveTimes).equals(after.map(SinglePass::saveTimes));
+    }
+
+    private static String saveTimes(String changeCount) {
+        return changeCount.replaceAll("[0-9]+@", "");
     }
 
     private Optional<String> difference() {

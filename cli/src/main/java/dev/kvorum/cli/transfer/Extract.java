@@ -56,7 +56,8 @@ public record Extract(Bucket bucket, int databases, String prefix, boolean isLiv
         if (bucket.isAskedForFunctions() || databases > 1) {
             libraries.all().forEach(library -> sink.pair(0, library));
         } else if (!libraries.all().isEmpty()) {
-            sink.note("the bucket has functions, which are left out; add --functions to export them");
+            Consumer<String> missed = bucket.name().contains(":") ? sink::note : sink::problem;
+            missed.accept("the bucket has functions, which are left out; add --functions to export them");
         }
     }
 }

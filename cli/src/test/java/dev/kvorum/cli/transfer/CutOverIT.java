@@ -158,6 +158,19 @@ class CutOverIT {
         }
     }
 
+    @Test
+    void aPlainImportFailsIfRedisCountsAWriteThatNoComparisonShows() throws Exception {
+        redis.attempt(IntStream.range(0, 3_000)
+                .mapToObj(i -> Words.of("SET", "old" + i, 1))
+                .toList());
+        for (String choice : List.of("--keep", "--prune")) {
+            String line = "import -b led-copy " + choice + " --from " + OnServers.REDIS;
+            Run written = whileWritten(() -> send(redis, "MULTI; SET brief 1; DEL brief; EXEC"), line);
+            assertThat(written.code()).as(choice).isOne();
+            assertThat(written.err()).contains("count of changes has risen", "again with " + choice);
+        }
+    }
+
     private static void requireStill(String url, Session source) throws Exception {
         source.attempt(IntStream.range(0, 3_000)
                 .mapToObj(i -> Words.of("SET", "old" + i, 1))
@@ -165,15 +178,21 @@ class CutOverIT {
         String line = "import -b led-copy --keep --from " + url;
         Run written = whileWritten(source, line);
         assertThat(written.code()).as(url + written.err()).isOne();
-        assertThat(written.err()).contains("written during the import", "--follow", "--live");
+        assertThat(written.err())
+                .contains("written during the import", "--follow", "--live", "may remain")
+                .doesNotContain("--prune");
         assertThat(whileWritten(source, line + " --live").code()).isZero();
         assertThat(run(line)).isEqualTo(new Run(0, "3001 keys imported\n", ""));
     }
 
     private static Run whileWritten(Session source, String line) throws Exception {
+        return whileWritten(() -> source.ask("INCR", "hits"), line);
+    }
+
+    private static Run whileWritten(Runnable write, String line) throws Exception {
         var running = CompletableFuture.supplyAsync(() -> run(line), Thread::startVirtualThread);
         while (!running.isDone()) {
-            source.ask("INCR", "hits");
+            write.run();
         }
         return running.get();
     }

@@ -471,6 +471,7 @@ class MigrationIT extends OnServers {
         Run exported = run("export", "-b", "redis:2", "--format", "csv");
         assertThat(exported.out()).hasLineCount(4).doesNotContain("database", "library");
         assertThat(exported.err()).contains("add --functions");
+        assertThat(exported.code()).isZero();
         assertThat(run("export", "-b", "redis:2", "--functions").out()).contains("\"kind\":\"library\"");
         for (String plain : List.of("first", "staged")) {
             assertThat(run("export", "-b", plain).err()).isEqualTo("0 keys exported\n");
@@ -490,7 +491,10 @@ class MigrationIT extends OnServers {
         assertThat(refused.err()).contains("database 3 has keys", "--bucket redis:0");
 
         send(bucket, "FLUSHALL");
-        assertThat(run("export", "-b", "redis", "--single-database").out()).contains("end after 0 rows");
+        Run partial = run("export", "-b", "redis", "--single-database");
+        assertThat(partial.out()).contains("end after 0 rows");
+        assertThat(partial.err()).contains("add --functions");
+        assertThat(partial.code()).isOne();
         assertThat(run("export", "-b", "redis", "--format", "csv").out()).contains("database", "library");
     }
 
