@@ -55,7 +55,9 @@ final class Backups {
         }
         int level = ask.order().neededFeature().level();
         if (draft.featureLevel < level) {
-            return new Refused(RefusalCode.BUILD_TOO_OLD, "this restore needs feature level " + level);
+            // A refusal is replicated, so it keeps the words of the releases that can give it.
+            String what = level < Feature.UNDO.level() ? "a restore to a time" : "this restore";
+            return new Refused(RefusalCode.BUILD_TOO_OLD, what + " needs feature level " + level);
         }
         JobOrder.Selection keys = ask.order().selection();
         if (keys != null && !has(draft, keys.into())) {
