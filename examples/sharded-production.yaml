@@ -12,6 +12,7 @@ spec:
   - name: zone-a
   - name: zone-b
   - name: zone-c
+  security: {tls: Required, anonymous: false} # also closes a cluster that was made from sharded.yaml
   storage: {size: 20Gi}
   resources:
     requests: {cpu: "1", memory: 2Gi}
@@ -27,3 +28,12 @@ spec:
     rehearse: "0 4 * * 0"
     keep: 14d
   restore: {backup: latest, ifNone: Empty} # after a disaster, this manifest brings the data back
+---
+apiVersion: kvorum.dev/v1alpha1
+kind: KVUser
+metadata:
+  name: sharded-app
+  namespace: default
+spec:
+  cluster: {name: sharded}
+  defaultBucket: default # a further KVUser can have shardedRedis: true instead, which gives it its own Redis

@@ -12,7 +12,17 @@ spec:
   - name: zone-a
   - name: zone-b
   - name: zone-c
+  security: {tls: Required, anonymous: false} # also closes a cluster that was made from sharded.yaml
   storage: {size: 20Gi}
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 2Gi}
+---
+apiVersion: kvorum.dev/v1alpha1
+kind: KVUser
+metadata:
+  name: sharded-app
+  namespace: default
+spec:
+  cluster: {name: sharded}
+  defaultBucket: default # a further KVUser can have shardedRedis: true instead, which gives it its own Redis

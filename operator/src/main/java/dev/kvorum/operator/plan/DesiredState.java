@@ -12,6 +12,7 @@ import dev.kvorum.operator.plan.keys.KeysPlan;
 import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.restore.Restoring;
 import dev.kvorum.operator.plan.sleep.Sleep;
+import dev.kvorum.operator.plan.spec.ClientPolicy;
 import dev.kvorum.operator.plan.spec.Founding;
 import dev.kvorum.operator.plan.spec.Identity;
 import dev.kvorum.operator.plan.step.Step;
@@ -53,7 +54,7 @@ record DesiredState(
         List<HasMetadata> objects) {
 
     static DesiredState of(Observed seen, Site site) {
-        KVClusterSpec spec = seen.spec();
+        KVClusterSpec spec = ClientPolicy.spelledOut(seen);
         Identity identity = Identity.of(seen);
         var roster = new Roster(seen);
         Topology running = running(seen, identity, roster);

@@ -51,7 +51,9 @@ public final class Restoring {
                 .filter(pod -> plain.hasPlaceFor(pod.name()))
                 .toList();
         var backup = seen.spec().backup();
-        this.searchName = Stamp.hash(wish.store() != null || backup == null ? wish : List.of(wish, backup.store()));
+        Object source = wish.store() != null || backup == null ? wish : List.of(wish, backup.store());
+        // A node that loads reports the buckets of its order, so only a new search tells the backup's own again.
+        this.searchName = Stamp.hash(List.of(source, spec.allBuckets()));
     }
 
     /** The document that founds the cluster; empty until every node has its data. */

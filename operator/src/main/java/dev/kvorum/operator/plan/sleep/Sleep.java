@@ -32,6 +32,7 @@ public final class Sleep {
             Reason.PAUSED_BY_SPEC,
             Reason.NAME_TAKEN,
             Reason.INVALID_SPEC,
+            Reason.KEYS_ELSEWHERE,
             Reason.VOLUME_CANNOT_GROW,
             Reason.VOLUMES_GROWING,
             Reason.VOLUMES_LARGER);

@@ -1,9 +1,12 @@
 package dev.kvorum.operator.plan.spec;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.crds.spec.KVClusterSpec;
 import dev.kvorum.crds.spec.Security;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.operator.observe.ClaimSeen;
 import dev.kvorum.operator.observe.Observed;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Objects;
 
 /**
@@ -35,6 +38,23 @@ public record ClientPolicy(boolean requiresTls, boolean anonymous) {
                 .map(set -> new ClientPolicy(
                         set.policy().tls() == Policy.Tls.REQUIRED, set.policy().anonymous()))
                 .orElse(neverHadKeys ? OPEN : CLOSED);
+    }
+
+    /**
+     * The spec with its policy written out, to be stored as the last valid one. An operator that is rolled back follows
+     * that, and would take a missing {@code security} for an open cluster.
+     */
+    public static KVClusterSpec spelledOut(Observed seen) {
+        ClientPolicy policy = of(seen);
+        Security security = Security.of(seen.spec());
+        if (policy.isOpen() || (security.tls() != null && security.anonymous() != null)) {
+            return seen.spec();
+        }
+        ObjectNode spec = FollowedSpec.json(seen.spec());
+        spec.withObjectProperty("security")
+                .put("tls", policy.requiresTls ? "Required" : "Optional")
+                .put("anonymous", policy.anonymous);
+        return Serialization.unmarshal(spec.toString(), KVClusterSpec.class);
     }
 
     /** Whether it asks nothing of clients, so that nodes without keys can follow it. */

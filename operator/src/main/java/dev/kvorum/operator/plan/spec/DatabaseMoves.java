@@ -39,15 +39,21 @@ public final class DatabaseMoves {
 
     /** Why no database number may change now; empty if they may. */
     public static Optional<Finding> finding(Observed seen) {
+        Map<String, Bucket> held = HeldBuckets.of(seen);
+        Optional<String> former = formerRefusal(seen);
+        if (held.isEmpty()) {
+            return former.map(DatabaseMoves::refused);
+        }
         Optional<Set<String>> known = seen.advice().emptyBuckets();
         Set<String> empty = known.orElse(Set.of());
         List<Move> moves =
                 moves(seen).stream().filter(move -> !empty.contains(move.from)).toList();
         return moves.stream()
-                .filter(move ->
-                        !HeldBuckets.of(seen).containsKey(move.to) || empty.contains(move.to) || wasRefused(seen))
+                .filter(move -> !held.containsKey(move.to)
+                        || empty.contains(move.to)
+                        || former.equals(Optional.of(refusal(move))))
                 .findFirst()
-                .map(move -> new Finding(ConditionType.UPDATE_AVAILABLE, Reason.KEYS_ELSEWHERE, refusal(move)))
+                .map(move -> refused(refusal(move)))
                 .or(() -> moves.stream()
                         .filter(_ -> known.isEmpty())
                         .findFirst()
@@ -58,12 +64,20 @@ public final class DatabaseMoves {
                                         + " once the nodes have confirmed that this hides no keys")));
     }
 
-    /** A refusal lasts as long as the spec. Otherwise the first copied key would move the clients. */
-    private static boolean wasRefused(Observed seen) {
+    /**
+     * A refusal lasts as long as the spec asks for its move. Otherwise the first copied key would move the clients. It
+     * is the first of the condition's messages.
+     */
+    private static Optional<String> formerRefusal(Observed seen) {
         return Stream.ofNullable(seen.status())
-                .filter(status -> Long.valueOf(seen.generation()).equals(status.observedGeneration()))
                 .flatMap(status -> status.conditions().stream())
-                .anyMatch(condition -> condition.reason().equals(Reason.KEYS_ELSEWHERE.word()));
+                .filter(condition -> condition.reason().equals(Reason.KEYS_ELSEWHERE.word()))
+                .map(condition -> condition.message().split(";", 2)[0])
+                .findFirst();
+    }
+
+    private static Finding refused(String why) {
+        return new Finding(ConditionType.UPDATE_AVAILABLE, Reason.KEYS_ELSEWHERE, why);
     }
 
     private static String refusal(Move move) {

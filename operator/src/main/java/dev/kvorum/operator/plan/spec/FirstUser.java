@@ -1,11 +1,14 @@
 package dev.kvorum.operator.plan.spec;
 
+import static dev.kvorum.crds.spec.Bucket.DEFAULT;
+
 import dev.kvorum.crds.KVUser;
 import dev.kvorum.crds.spec.Security;
 import dev.kvorum.crds.spec.Storage;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.user.KVUserSpec;
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.step.Action;
@@ -14,6 +17,7 @@ import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
 import dev.kvorum.operator.plan.step.Step;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,12 +35,19 @@ public final class FirstUser {
                 wanted(seen).filter(users -> users.first().isEmpty()).isPresent();
         return Step.proceed(
                 "create the first user",
-                DatabaseMoves.first(HeldBuckets.of(seen)).filter(_ -> isMissing).stream()
+                redis(HeldBuckets.of(seen)).filter(_ -> isMissing).stream()
                         .<Action>map(bucket -> new Action.CreateUser(user(seen, bucket.name())))
                         .toList());
     }
 
-    /** Keeps a cluster from becoming Ready before its Secret works. A later change of the user leaves it Ready. */
+    /** A Redis that was added beside the Redis {@code default} has not become the first user's. */
+    private static Optional<Bucket> redis(Map<String, Bucket> held) {
+        return Optional.ofNullable(held.get(DEFAULT))
+                .filter(Bucket::hasDatabases)
+                .or(() -> DatabaseMoves.first(held));
+    }
+
+    /** Keeps a cluster from becoming Ready while that Secret does not work. It makes no Ready cluster unready. */
     public static Optional<Finding> finding(Observed seen) {
         boolean wasReady = Stream.ofNullable(seen.status())
                 .flatMap(status -> ready(status.conditions()).stream())

@@ -76,7 +76,7 @@ public record FollowedSpec(Observed seen, List<String> broken, boolean isHopeles
         }
     }
 
-    private static ObjectNode json(Object value) {
+    static ObjectNode json(Object value) {
         return (ObjectNode) Serialization.unmarshal(Serialization.asJson(value), JsonNode.class);
     }
 }

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -98,18 +99,30 @@ public final class Founding {
 
     /**
      * The document with the buckets of a backup. They have their stored settings unless the spec lists them, so that
-     * the manifest of a lost cluster need not repeat them.
+     * the manifest of a lost cluster need not repeat them. All begin with their stored database numbers, which change
+     * only as in any running cluster ({@link DatabaseMoves}).
+     *
+     * @param stored without {@code default} if the nodes are too old to report it, in whose release it had quorums
      */
     public static BootstrapDocument restoring(
             BootstrapDocument plain, KVClusterSpec spec, List<BootstrapDocument.Bucket> stored) {
-        boolean hasDefault = stored.stream().anyMatch(bucket -> bucket.name().equals(Bucket.DEFAULT));
-        List<BootstrapDocument.Bucket> asked = hasDefault ? buckets(spec, stored) : plain.buckets();
         Stream<BootstrapDocument.Bucket> unlisted = stored.stream()
                 .filter(bucket -> !bucket.name().equals(Bucket.DEFAULT) && !lists(spec, bucket.name()))
-                .map(bucket -> bucket.yieldingTo(asked))
                 .map(bucket -> bucket.withLevels(
                         fitting(bucket.read(), plain.factor()), fitting(bucket.write(), plain.factor())));
-        return plain.with(Stream.concat(asked.stream(), unlisted).toList());
+        if (named(stored, Bucket.DEFAULT).isEmpty()) {
+            var asked = buckets(spec, List.of(bucket(Bucket.quorumNamed(Bucket.DEFAULT), spec)));
+            return plain.with(Stream.concat(asked.stream(), unlisted).toList());
+        }
+        Stream<BootstrapDocument.Bucket> asked = buckets(spec, stored).stream()
+                .map(bucket -> bucket.withDatabase(named(stored, bucket.name())
+                        .map(BootstrapDocument.Bucket::database)
+                        .orElse(null)));
+        return plain.with(Stream.concat(asked, unlisted).toList());
+    }
+
+    private static Optional<BootstrapDocument.Bucket> named(List<BootstrapDocument.Bucket> buckets, String name) {
+        return buckets.stream().filter(bucket -> bucket.name().equals(name)).findFirst();
     }
 
     /** The restored cluster may have fewer replicas than a stored number asks for. */

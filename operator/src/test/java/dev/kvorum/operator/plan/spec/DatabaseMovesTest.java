@@ -50,7 +50,8 @@ class DatabaseMovesTest {
 
         ground.nodes.withKeys = Set.of("default", "redis");
         ground.restartOperator();
-        ground.runUntilIdle();
+        ground.apply("replaceAfter: 1h");
+        ground.apply("asleep: true").apply("asleep: false");
         assertThat(numbers()).isEmpty();
 
         ground.apply("shardedRedis: false\n" + BESIDE).apply("shardedRedis: true");

@@ -11,13 +11,16 @@ import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a KVCluster gets if its spec is silent about security and buckets. */
 class DefaultsTest {
@@ -32,6 +35,8 @@ class DefaultsTest {
     void aNewClusterIsAClosedShardedRedisThatIsReadyOnceItsFirstUserIs() {
         ground.runUntilIdle();
         ground.assertCondition(SECURE, "Closed", "TLS");
+        assertThat(ground.api.get(ConfigMap.class, "demo-config").getData().get("accepted.json"))
+                .contains("\"tls\":\"Required\"", "\"anonymous\":false");
         assertThat(buckets()).containsExactly("default sharded");
         assertThat(firstUser().getSpec().defaultBucket()).isEqualTo("default");
         ground.assertCondition(READY, "SpecWaits", "waiting for the KVUser demo-app");
@@ -122,14 +127,14 @@ class DefaultsTest {
 
     @Test
     void aRestoredClusterHasTheBucketsOfItsBackupAndIsClosed() {
-        ground = Ground.withDefaults(Ground.THREE + RESTORE);
+        ground = Ground.withDefaults(Ground.THREE + "buckets: [{name: default, mode: leader}]\n" + RESTORE);
         ground.nodes.loads.latest = "20270105T080000Z-0001";
         ground.nodes.loads.stored = List.of(
                 new Bucket("default", "quorum", "lww", "quorum", "quorum", false, null),
                 new Bucket("wide", "quorum", "siblings", "5", "one", false, null),
                 Founding.bucket(dev.kvorum.crds.spec.Bucket.shardedRedisNamed("redis"), "quorum", "quorum")
                         .withDatabase(0));
-        ground.runUntilIdle();
+        ground.runUntilIdle().apply("buckets: []");
         ground.assertCondition(PROGRESSING, "Restoring", "loading");
         ground.nodes.loads.restartFirst();
         ground.runUntilIdle();
@@ -142,6 +147,23 @@ class DefaultsTest {
                 .contains("lww quorum", "siblings all");
         assertThat(firstUser().getSpec().defaultBucket()).isEqualTo("redis");
         ground.assertCondition(SECURE, "Closed", "TLS");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestoreGivesNoEmptyRedisThePlaceOfTheBackupsKeys(boolean isOpen) {
+        ground = Ground.withDefaults(Ground.THREE + (isOpen ? OPEN : "") + "shardedRedis: true\n" + RESTORE);
+        ground.nodes.loads.latest = "20270105T080000Z-0001";
+        ground.nodes.loads.stored = List.of(new Bucket("default", "quorum", "lww", "quorum", "quorum", false, null));
+        ground.nodes.withKeys = Set.of("default");
+        ground.runUntilIdle().nodes.loads.finish(1, 1, 1);
+        ground.runUntilIdle();
+
+        if (isOpen) {
+            assertThat(buckets()).containsExactly("default quorum", "redis sharded");
+        } else {
+            assertThat(firstUser().getSpec().defaultBucket()).isEqualTo("default");
+        }
     }
 
     private void start(String spec) {
