@@ -52,10 +52,10 @@ public record Advice(
     /**
      * What the KVUsers mean for their cluster.
      *
-     * @param redis the names of the Redis buckets that they ask for
+     * @param buckets the names of their default buckets, and of the Redis buckets that they ask for
      * @param first the KVUser that has the name of the cluster's first user, whoever made it
      */
-    public record Users(Set<String> redis, Optional<KVUser> first) {}
+    public record Users(Set<String> buckets, Optional<KVUser> first) {}
 
     public Advice withUsers(Optional<Users> known) {
         return new Advice(
@@ -86,8 +86,8 @@ public record Advice(
                 restoreTargets);
     }
 
-    public Optional<Set<String>> usersRedis() {
-        return users.map(Users::redis);
+    public Optional<Set<String>> usersBuckets() {
+        return users.map(Users::buckets);
     }
 
     /** The name of the plan for moving shards that a person has approved; empty if there is none. */

@@ -12,6 +12,7 @@ import dev.kvorum.operator.node.Session;
 import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.KindWatch;
 import dev.kvorum.operator.observe.Observed;
+import dev.kvorum.operator.plan.spec.UserRedis;
 import dev.kvorum.operator.users.plan.ClusterSeen;
 import dev.kvorum.operator.users.plan.OwnRedis;
 import dev.kvorum.operator.users.plan.UserSeen;
@@ -29,6 +30,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
@@ -115,8 +117,14 @@ public class UserReconciler {
                 lists.stream().flatMap(list -> list.orElseThrow().stream()).toList();
         List<KVUser> own =
                 all.stream().filter(user -> clusterOf(user).equals(id)).toList();
+        var buckets =
+                new TreeSet<>(OwnRedis.claimed(own, Security.of(seen.spec()).userNamespaces()));
+        own.stream()
+                .flatMap(user -> Stream.ofNullable(user.getSpec().defaultBucket()))
+                .filter(bucket -> !UserRedis.isName(bucket))
+                .forEach(buckets::add);
         return Optional.of(new Advice.Users(
-                OwnRedis.claimed(own, Security.of(seen.spec()).userNamespaces()),
+                buckets,
                 all.stream().filter(user -> isFirst(user, seen.cluster())).findFirst()));
     }
 

@@ -138,7 +138,7 @@ public final class Buckets {
     private static boolean isClaimed(Observed seen, String bucket) {
         return UserRedis.isName(bucket)
                 && seen.advice()
-                        .usersRedis()
+                        .usersBuckets()
                         .map(claimed -> claimed.contains(bucket))
                         .orElseGet(() -> Stream.ofNullable(seen.status())
                                 .flatMap(status -> status.buckets().stream())
@@ -172,7 +172,7 @@ public final class Buckets {
     /** The ids of the buckets that have left the spec, and whose deletion a person has asked for. */
     public static List<String> toDelete(Observed seen) {
         List<BucketStatus> unlisted = unlisted(seen).stream()
-                .filter(bucket -> seen.advice().usersRedis().isPresent() || !UserRedis.isName(bucket.name()))
+                .filter(bucket -> seen.advice().usersBuckets().isPresent() || !UserRedis.isName(bucket.name()))
                 .toList();
         return seen.advice().bucketsToDelete().stream()
                 .filter(id -> unlisted.stream().anyMatch(bucket -> id.equals(bucket.id())))
@@ -207,7 +207,7 @@ public final class Buckets {
         if (!asked.isEmpty()) {
             return "the operator deletes " + String.join(", ", asked) + " as soon as no backup or restore needs it";
         }
-        Optional<String> listing = RestoredBuckets.nextStep(
+        Optional<String> listing = BucketsInUse.nextStep(
                 seen, HeldBuckets.of(seen).values().stream().filter(bucket -> !isListed(seen, bucket)));
         if (listing.isPresent()) {
             return listing.get();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.operator.fake.Ground;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +79,17 @@ class DatabaseMovesTest {
         ground.apply("shardedRedis: true");
 
         assertThat(numbers()).containsExactly("redis 0");
+    }
+
+    @Test
+    void aBucketThatHasClientsIsNotOfferedForDeletionWhenItLeavesTheSpec() {
+        ground.apply("shardedRedis: true").apply("shardedRedis: false");
+        ground.assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", "redis serves database 0", "\"database\":0");
+
+        ground.usersRedis = Optional.of(Set.of("redis"));
+        ground.apply(BESIDE).apply("buckets: []");
+        ground.assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", "redis is the default bucket of a KVUser");
+        assertThat(ground.message(UPDATE_AVAILABLE)).doesNotContain("permanently");
     }
 
     private List<String> numbers() {

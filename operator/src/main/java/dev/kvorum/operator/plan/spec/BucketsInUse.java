@@ -2,30 +2,47 @@ package dev.kvorum.operator.plan.spec;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.observe.Observed;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The advice for a bucket that is not in the spec because a KVRestore has created it. It must not be deleted. */
-final class RestoredBuckets {
+/** The advice for a bucket that is not in the spec, but holds restored keys or has clients. It must not be deleted. */
+final class BucketsInUse {
 
-    private RestoredBuckets() {}
+    private BucketsInUse() {}
 
-    /** Empty if none of the unlisted buckets can be the target of a restore. */
+    /** Empty if none of the unlisted buckets is such a bucket. */
     static Optional<String> nextStep(Observed seen, Stream<Bucket> unlisted) {
         if (seen.advice().restoreTargets().isEmpty() && seen.spec().backup() != null) {
             return Optional.of("the operator cannot list KVRestores yet, so one of these may hold restored data");
         }
-        Set<String> targets = seen.advice().restoreTargets().orElse(Set.of());
-        return unlisted.filter(bucket -> targets.contains(bucket.name()) && !UserRedis.isName(bucket.name()))
-                .findFirst()
-                .map(bucket -> bucket.name() + " is the target of a KVRestore, and `kubectl -n "
-                        + seen.cluster().namespace() + " patch kvc/"
-                        + seen.cluster().name()
-                        + " --type json -p '[{\"op\":\"add\",\"path\":\"/spec/buckets/-\",\"value\":" + entry(bucket)
-                        + "}]'` lists it");
+        return unlisted.filter(bucket -> !UserRedis.isName(bucket.name()))
+                .flatMap(bucket -> use(seen, bucket).stream()
+                        .map(use -> bucket.name() + " " + use + ", and `kubectl -n "
+                                + seen.cluster().namespace() + " patch kvc/"
+                                + seen.cluster().name()
+                                + " --type json -p '[{\"op\":\"add\",\"path\":\"/spec/buckets/-\",\"value\":"
+                                + entry(bucket) + "}]'` lists it"))
+                .findFirst();
+    }
+
+    private static Optional<String> use(Observed seen, Bucket bucket) {
+        if (seen.advice().restoreTargets().orElse(Set.of()).contains(bucket.name())) {
+            return Optional.of("is the target of a KVRestore");
+        }
+        if (bucket.database() != null) {
+            return Optional.of("serves database " + bucket.database());
+        }
+        if (seen.advice().usersBuckets().orElse(Set.of()).contains(bucket.name())) {
+            return Optional.of("is the default bucket of a KVUser");
+        }
+        return seen.document()
+                .map(BootstrapDocument::origin)
+                .filter(origin -> origin.buckets().contains(bucket.name()))
+                .map(_ -> "came with the backup");
     }
 
     /** Has all settings, because those that an entry leaves out return to their defaults. */
@@ -44,6 +61,7 @@ final class RestoredBuckets {
         }
         entry.put("crossSlot", bucket.crossSlot()).put("pipelineOrder", bucket.pipelineOrder());
         entry.put("splitTransactions", bucket.splitTransactions());
+        entry.put("database", bucket.database());
         if (bucket.maxBytes() != null) {
             entry.put("maxBytes", bucket.maxBytes().toString()).put("evictionPolicy", bucket.evictionPolicy());
         }
