@@ -33,6 +33,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -119,7 +120,7 @@ final class PinnedShard {
     private List<Sibling> values(KvObject object, long nowMs) {
         return bucket.conflict() == BucketSettings.Conflict.SIBLINGS
                 ? object.live(nowMs)
-                : Stream.ofNullable(object.newest(nowMs)).toList();
+                : Optional.ofNullable(object.newest(nowMs)).stream().toList();
     }
 
     /** Database, key, number of siblings, type, expiry, content type, and the value if it is small. */

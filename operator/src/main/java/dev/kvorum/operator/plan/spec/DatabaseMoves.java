@@ -69,7 +69,7 @@ public final class DatabaseMoves {
      * is the first of the condition's messages.
      */
     private static Optional<String> formerRefusal(Observed seen) {
-        return Stream.ofNullable(seen.status())
+        return Optional.ofNullable(seen.status()).stream()
                 .flatMap(status -> status.conditions().stream())
                 .filter(condition -> condition.reason().equals(Reason.KEYS_ELSEWHERE.word()))
                 .map(condition -> condition.message().split(";", 2)[0])

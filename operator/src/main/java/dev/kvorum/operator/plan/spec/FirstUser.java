@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The KVUser that lets an application into a cluster which is closed only by default. The operator creates it and never
@@ -49,7 +48,7 @@ public final class FirstUser {
 
     /** Keeps a cluster from becoming Ready while that Secret does not work. It makes no Ready cluster unready. */
     public static Optional<Finding> finding(Observed seen) {
-        boolean wasReady = Stream.ofNullable(seen.status())
+        boolean wasReady = Optional.ofNullable(seen.status()).stream()
                 .flatMap(status -> ready(status.conditions()).stream())
                 .anyMatch(FirstUser::isTrue);
         return wanted(seen)
