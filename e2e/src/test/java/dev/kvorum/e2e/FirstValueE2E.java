@@ -24,9 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Goes through a new user's steps: apply a manifest that says nothing of security or buckets, write and read a value with
- * the generated Secret, and delete the cluster and its volumes.
- * The namespace enforces the Pod Security Standard "restricted".
+ * Goes through a new user's steps: apply a manifest that says nothing of security or buckets, write and read a value
+ * with the generated Secret, and delete the cluster and its volumes. The namespace enforces the Pod Security Standard
+ * "restricted".
  */
 @Needs(Ability.CLIENT_POD)
 @Order(Grounds.AFTER_DEMO)

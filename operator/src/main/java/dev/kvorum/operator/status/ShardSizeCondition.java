@@ -66,7 +66,7 @@ record ShardSizeCondition(Observed seen, Conditions conditions) {
                                 Locale.ROOT, "bucket %s holds about %.1f GB", bucket.getKey(), bucket.getValue() / 1e9))
                         .collect(Collectors.joining(", "))
                 + (large.size() > MAX_NAMED ? ", and " + (large.size() - MAX_NAMED) + " more are too large" : "")
-                + ". A single shard suits about 1 GB, and more nodes do not spread it. Move the keys to a new, sharded Redis"
-                + ", as the runbook KvorumShardTooLarge describes";
+                + ". A single shard suits about 1 GB, and more nodes do not spread it. Move the keys to a new, sharded"
+                + " Redis, as the runbook KvorumShardTooLarge describes";
     }
 }
