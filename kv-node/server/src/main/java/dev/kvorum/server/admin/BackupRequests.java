@@ -53,7 +53,8 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
     }
 
     /** The leader judges the deletion again when its turn has come. */
-    void delete(HttpServerRequest request, String backup) {
+    void delete(HttpServerRequest request, String given) {
+        String backup = state().jobs().presentId(given);
         Decisions decisions = decisions(request);
         RingRequests.answer(request, shelf().compose(shelf -> {
             Setback objection = shelf.objection(backup);
@@ -106,7 +107,8 @@ record BackupRequests(Vertx vertx, NodeView node, AuthorityControl authority, Ke
             Lineage lineage = store.lineage(state().charter().clusterId());
             RingRequests.answer(
                     request,
-                    shelf().map(shelf -> JobJson.of(lineage.find(shelf.usable(), id)))
+                    shelf().map(shelf -> JobJson.of(
+                                    lineage.find(shelf.usable(), state().jobs().presentId(id))))
                             .recover(BackupRequests::refusal));
         }
     }

@@ -184,6 +184,7 @@ class UndoIT {
         }
 
         awaitTrue("the backup completes", () -> phaseOf(slow).equals("completed"));
+        assertThat(site.admin.get(0, "backups/" + slow).getString("id")).isNotEqualTo(slow);
         assertThat(ask("urgent", "GET lost;DEL ballast")).containsExactly("$1 1", ":1");
     }
 

@@ -181,7 +181,9 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
      * surprise months later.
      */
     public JobStatus refused(NodeAdminException e, Instant now) {
-        if (e.isMalformed() && String.valueOf(e.getMessage()).matches(".*database is not? .*field.*")) {
+        boolean isTooOld = e.code().equals("nodes_too_old")
+                || (e.isMalformed() && String.valueOf(e.getMessage()).matches(".*database is not? .*field.*"));
+        if (isTooOld && order instanceof JobOrder.Restore restore && restore.database() != null) {
             String why = "nothing was restored, because spec.database needs nodes of 0.5.0; update spec.image";
             return in(Phase.FAILED, new Remark(Reason.NODES_TOO_OLD, why), now);
         }

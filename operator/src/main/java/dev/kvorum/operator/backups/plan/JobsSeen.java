@@ -72,7 +72,8 @@ public record JobsSeen(Optional<JobsReport> report, Optional<Remark> obstacle, W
     /** Nodes of 0.4.0 do not say what a job waits for. */
     private JobReport withBlocker(JobReport job) {
         return unended()
-                .filter(other -> other.state() == JobStatus.Phase.RUNNING)
+                .filter(other -> other.state() == JobStatus.Phase.RUNNING
+                        && !other.kind().equals("restore"))
                 .filter(_ -> job.state() == JobStatus.Phase.WAITING && job.cause() == null)
                 .map(other -> "it is queued behind %s %s; kvorum backup cancel %2$s ends that"
                         .formatted(other.kind(), other.id()))

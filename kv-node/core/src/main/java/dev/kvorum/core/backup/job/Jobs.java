@@ -111,6 +111,11 @@ public record Jobs(
         return find(id).or(() -> first(job -> job.formerIds().contains(id)));
     }
 
+    /** The id under which a backup is stored, given any id that its job has had. */
+    public String presentId(String id) {
+        return follow(id).map(Job::id).orElse(id);
+    }
+
     /** The job with this order's kind and name. */
     public Optional<Job> find(JobOrder order) {
         return first(job -> job.kind() == order.kind() && job.order().name().equals(order.name()));

@@ -71,16 +71,26 @@ final class JobsDraft {
 
     Jobs favourRestores(JobChange.Ask ask) {
         add(ask, MAX_RESTORES);
-        List<String> wanted = all.stream()
+        List<JobOrder> restores = all.stream()
                 .filter(job -> job.is(Kind.RESTORE, Phase.WAITING))
-                .map(job -> job.order().backup())
+                .map(Job::order)
                 .toList();
         before.current()
                 .filter(job -> job.is(Kind.BACKUP, Phase.RUNNING) || job.is(Kind.REHEARSAL, Phase.RUNNING))
                 // With all ranges done it is about to end, and a backup's manifest may be on its way.
-                .filter(job -> !wanted.isEmpty() && !job.tally().isWhole() && !wanted.contains(job.id()))
+                .filter(job -> !restores.isEmpty() && !job.tally().isWhole())
+                .filter(job -> restores.stream().noneMatch(restore -> mayNeed(restore, job)))
                 .ifPresent(job -> interrupt(job, ask.atMs()));
         return toJobs();
+    }
+
+    /** Whether a running backup may be what the restore is to read. Its next try would hold the mistake. */
+    private boolean mayNeed(JobOrder restore, Job running) {
+        boolean isItsTime = restore.beforeMs() != JobOrder.ANY_TIME && restore.beforeMs() > running.beganAtMs();
+        return running.kind() == Kind.BACKUP
+                && (restore.backup().equals(running.id())
+                        || isItsTime
+                        || before.lastCompleted().isEmpty());
     }
 
     /** The next try takes the job's place, so nothing on record has failed. */

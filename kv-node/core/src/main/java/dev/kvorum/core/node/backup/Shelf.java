@@ -49,7 +49,7 @@ public final class Shelf {
     /** The backup that a rehearsal or restore reads. Throws {@link BackupFailure}. */
     Summary resolve(JobOrder order, Lineage lineage) {
         return order.beforeMs() == JobOrder.ANY_TIME
-                ? lineage.find(usable, order.backup())
+                ? lineage.find(usable, jobs.presentId(order.backup()))
                 : lineage.latest(usable, OptionalLong.of(order.beforeMs()));
     }
 

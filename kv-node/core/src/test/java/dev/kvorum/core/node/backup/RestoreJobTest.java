@@ -164,6 +164,19 @@ class RestoreJobTest {
     }
 
     @Test
+    void aRestoreSparesTheRunningBackupThatBeganBeforeItsTime() {
+        nodes.cluster.enable(Feature.UNDO);
+        String running = beginEndless(JobOrder.backup("long"));
+        JobOrder any = restoreInto("default");
+        long beforeMs = nodes.job(running).beganAtMs() + 1;
+        var order = new JobOrder(any.kind(), any.name(), false, "latest", beforeMs, any.selection(), any.atMs());
+
+        nodes.change(new JobChange.Ask("undo", order, beforeMs));
+
+        assertThat(nodes.job(running).phase()).isEqualTo(Job.Phase.RUNNING);
+    }
+
+    @Test
     void anInterruptedRehearsalIsNoFailure() {
         nodes.cluster.enable(Feature.UNDO);
         beginEndless(JobOrder.of(JobOrder.Kind.REHEARSAL, "long", backup));
