@@ -29,7 +29,7 @@ class FormatIT extends OnVolume {
         // This release takes an empty file "commit" for damage, but a newer format may allow one. So the open must
         // refuse the format before it looks at that file.
         Harm.EMPTY.to(volume.dataDir().resolve(StoreFiles.COMMIT), volume.directory(), 0);
-        assertRefused("it has format 17, the newest one known here is 16");
+        assertRefused("it has format 18, the newest one known here is 17");
     }
 
     @Test

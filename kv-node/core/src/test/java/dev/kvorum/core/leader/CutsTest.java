@@ -200,6 +200,7 @@ class CutsTest {
         ask(nodes, 0, 2, Extent.WHOLE);
         write(nodes, KEY);
         askForExport(nodes);
+        nodes.run(0);
 
         assertThat(results).containsExactly(Refused.INTERRUPTED, Refused.INTERRUPTED);
         assertThat(extentAfterPin(nodes, 0)).isEqualTo(Extent.WHOLE);

@@ -76,8 +76,7 @@ class DatabaseCommandsTest {
         assertThat(redis.call("MOVE", "k", "16").toString()).contains("out of range");
         assertThat(redis.call("COPY", "k", "l", "DB", "-1").toString()).contains("out of range");
         assertThat(redis.call("COPY", "k", "l", "DB").toString()).contains("syntax");
-        assertThat(MemoryRedis.led().call("MOVE", "k", "1").toString()).contains("shardedRedis: true");
-        assertThat(MemoryRedis.led().call("SELECT", "1").toString())
-                .contains("shardedRedis: true", "defaultBucket in the KVUser");
+        assertThat(MemoryRedis.led().call("MOVE", "k", "1").toString()).contains("copy the keys");
+        assertThat(MemoryRedis.led().call("SELECT", "1").toString()).contains("a new bucket", "copy the keys");
     }
 }

@@ -165,7 +165,7 @@ class DatabasesIT extends OnRealNodes {
         assertThat(ask(0, "CONFIG SET hll-sparse-max-bytes 3000")).containsExactly("+OK");
         List<String> other = ask(0, "KV.BUCKET default;HELLO 2;SELECT 1;EVAL return 0;RPOPLPUSH a b");
         assertThat(other.get(1)).contains("mode $7 cluster");
-        assertThat(other.subList(2, 5)).allMatch(reply -> reply.contains("shardedRedis: true"));
+        assertThat(other.subList(2, 5)).allMatch(reply -> reply.contains("copy the keys"));
     }
 
     private void scriptsAreSharedAndTransactionsSelect() {
