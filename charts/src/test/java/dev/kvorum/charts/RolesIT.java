@@ -13,10 +13,12 @@ import dev.kvorum.local.api.Guard;
 import dev.kvorum.local.objects.DeleteOptions;
 import dev.kvorum.local.objects.Meta;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -197,6 +199,24 @@ class RolesIT {
         return said;
     }
 
+    /** A cluster that requires a password without saying so gets a KVUser from the operator. */
+    private static void getFirstUser(StandCluster cluster) {
+        cluster.ask(CHANGED + "security: {tls: Optional, anonymous: false}");
+        until(
+                cluster,
+                () -> cluster.objects("secrets").stream()
+                        .map(secret -> Base64.getDecoder()
+                                .decode(secret.at("/data/policy.yaml").asText()))
+                        .anyMatch(policy -> new String(policy, StandardCharsets.UTF_8).contains("anonymous: false")));
+        cluster.ask(CHANGED + "security: {}");
+        until(
+                cluster,
+                () -> cluster.user()
+                        .find("kvusers.kvorum.dev", cluster.namespace(), cluster.name() + "-app")
+                        .isPresent());
+        cluster.ask(CHANGED);
+    }
+
     /**
      * Runs a scenario in which the operator needs all its permissions. First an unrelated pod has the name of one of
      * the cluster's pods, and the spec names a broken image. Then the spec is corrected, objects are edited by hand,
@@ -222,6 +242,7 @@ class RolesIT {
         until(cluster, () -> isRepaired(cluster));
         StandUser app = new StandUser(cluster, "app").create("");
         until(cluster, () -> app.reason().equals("Active"));
+        getFirstUser(cluster);
         askForReplacement(cluster);
     }
 

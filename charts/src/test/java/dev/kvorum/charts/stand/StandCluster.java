@@ -23,11 +23,14 @@ public record StandCluster(Agent user, String namespace, String name) {
             storage: {size: 1Gi}
             """;
 
+    private static final String OPEN = "security: {tls: Optional, anonymous: true}";
     private static final String CLUSTERS = "kvclusters.kvorum.dev";
 
-    /** Creates the KVCluster, or changes its spec. */
+    /** Creates the KVCluster, or changes its spec. Unless that says otherwise it is open, as nodes without TLS need. */
     public void ask(String spec) {
-        ObjectNode wanted = Json.parseDocuments(spec).getFirst();
+        ObjectNode wanted = Json.parseDocuments(OPEN)
+                .getFirst()
+                .setAll(Json.parseDocuments(spec).getFirst());
         Optional<ObjectNode> live = live();
         if (live.isPresent()) {
             user.edit(CLUSTERS, live.get(), now -> now.set("spec", wanted));

@@ -114,7 +114,16 @@ class DefinitionIT {
         assertThat(StreamSupport.stream(table.path("columnDefinitions").spliterator(), false)
                         .map(column -> Json.text(column, "name")))
                 .containsExactly(
-                        "Name", "Ready", "Nodes", "Zones", "Epoch", "Moving", "Version", "Recovery-Point", "Age");
+                        "Name",
+                        "Ready",
+                        "Nodes",
+                        "Zones",
+                        "Epoch",
+                        "Moving",
+                        "Version",
+                        "Secure",
+                        "Recovery-Point",
+                        "Age");
     }
 
     @ParameterizedTest
