@@ -41,6 +41,7 @@ public final class KindWatch<T extends HasMetadata> implements Runnable {
     private final Runnable onListed;
     private final BiConsumer<Watcher.Action, T> onChanged;
     private volatile @Nullable Map<String, T> byUid;
+    private String lastCause = "";
 
     public KindWatch(
             KubernetesClient client,
@@ -86,7 +87,11 @@ public final class KindWatch<T extends HasMetadata> implements Runnable {
             return FIRST_PAUSE;
         } catch (RuntimeException e) {
             byUid = null;
-            if (lastPause.equals(FIRST_PAUSE) && !Thread.currentThread().isInterrupted()) {
+            // The permission to watch is missed only once that to list is granted. The numbers are resource versions.
+            String cause = String.valueOf(e.getMessage()).replaceAll("[0-9]+", "");
+            boolean isNews = lastPause.equals(FIRST_PAUSE) || !cause.equals(lastCause);
+            lastCause = cause;
+            if (isNews && !Thread.currentThread().isInterrupted()) {
                 LOG.warnf(
                         "ignoring the kind %s until its CRD is installed and the operator may list and watch it: %s",
                         HasMetadata.getKind(type), e.getMessage());
