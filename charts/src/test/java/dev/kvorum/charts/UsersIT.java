@@ -32,6 +32,7 @@ class UsersIT {
             shards: 16
             zones: [{name: zone-a}]
             replication: {factor: 1}
+            storage: {whenDeleted: Delete}
             """;
 
     @TempDir

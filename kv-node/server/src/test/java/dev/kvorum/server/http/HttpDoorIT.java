@@ -270,14 +270,14 @@ class HttpDoorIT extends HttpTalk {
         for (String half :
                 new String[] {"GET / HT", "PUT " + KEYS + "k HTTP/1.1\r\nHost: x\r\nContent-Length: 5\r\n\r\nab"}) {
             try (RawSocket socket = new RawSocket(quick)) {
-                socket.send("GET /v1/buckets HTTP/1.1\r\nHost: x\r\n\r\n").readThrough("]}");
+                socket.send("GET /v1/buckets HTTP/1.1\r\nHost: x\r\n\r\n").readThrough("\"default\"}");
                 assertThat(socket.send(half).readAll())
                         .startsWith("HTTP/1.1 408 Request Timeout\r\nConnection: close\r\n")
                         .contains("the request is not complete after 200 ms");
             }
         }
         try (RawSocket socket = new RawSocket(quick)) {
-            socket.send("GET /v1/buckets HTTP/1.1\r\nHost: x\r\n\r\n").readThrough("]}");
+            socket.send("GET /v1/buckets HTTP/1.1\r\nHost: x\r\n\r\n").readThrough("\"default\"}");
             assertThat(socket.isSilentFor(700))
                     .as("an idle connection stays open")
                     .isTrue();
