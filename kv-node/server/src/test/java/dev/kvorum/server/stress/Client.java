@@ -98,7 +98,7 @@ final class Client implements AutoCloseable {
 
     void request(String method, String path, List<String> body) throws IOException {
         int length = body.stream().mapToInt(String::length).sum();
-        write(method + " " + path + " HTTP/1.1\r\nHost: node\r\nContent-Length: " + length + "\r\n\r\n");
+        write(method + " " + path + " HTTP/1.1\r\nHost: localhost\r\nContent-Length: " + length + "\r\n\r\n");
         for (String part : body) {
             write(part);
         }
