@@ -135,6 +135,10 @@ public final class Archive implements AutoCloseable {
         return new BackupRef(clusterId, "outlived").file("");
     }
 
+    public RestoreClaims claims() {
+        return new RestoreClaims(carrier);
+    }
+
     /** The change log of one cluster. It needs no closing, and is of no use once this archive is closed. */
     public LogArchive log(String clusterId) {
         return new LogArchive(clusterId, carrier, () -> backupIds(clusterId));

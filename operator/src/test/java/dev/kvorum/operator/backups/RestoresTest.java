@@ -83,6 +83,14 @@ class RestoresTest {
     }
 
     @Test
+    void aRepetitionThatTheNodesFindInTheStoreHasTheSameReason() {
+        demo.askRestore("");
+        demo.end("failed", "restore_repeated");
+
+        assertThat(demo.restore()).isEqualTo("FAILED RestoreRepeated");
+    }
+
+    @Test
     void aRestoreThatNeverBeganMayBeTriedAgain() {
         ground.jobs.isQueuing = true;
         demo.askRestore("");

@@ -138,6 +138,7 @@ class RestoreIT {
                             .statusCode())
                     .isEqualTo(404);
             assertRestored(nodes);
+            repeatAKvRestoreOfTheSource(nodes);
             backUpBesideTheSource(admin);
             loseAVolume(nodes, admin, document);
         }
@@ -278,6 +279,22 @@ class RestoreIT {
         assertThat(reply.equals("$" + CHUNKED.length() + " " + CHUNKED))
                 .as("the reply that begins with %.100s is the whole string", reply)
                 .isTrue();
+    }
+
+    /** As when a KVRestore is still in Git after a disaster. */
+    private static void repeatAKvRestoreOfTheSource(LoopbackNodes copy) {
+        String order =
+                "{'name':'kvrestore/%s','bucket':'default','prefix':'k1','existing':'overwrite'}".replace('\'', '"');
+        assertThat(job(source, "restores", order.formatted("undo/first-uid:ab")).getString("phase"))
+                .isEqualTo("completed");
+        redis(copy, "SET k1 newer");
+
+        assertThat(job(copy, "restores", order.formatted("undo/second-uid:ab")).encode())
+                .contains("failed", "restore_repeated");
+        assertThat(redis(copy, "GET k1")).containsExactly("$5 newer");
+
+        job(copy, "restores", order.formatted("again/third-uid:ab"));
+        assertThat(redis(copy, "GET k1")).containsExactly("$1 1");
     }
 
     private static void backUpBesideTheSource(Administrator copy) {

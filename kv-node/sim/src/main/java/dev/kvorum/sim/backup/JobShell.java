@@ -157,6 +157,7 @@ final class JobShell implements Leading.Listener {
             case JobEffect.WriteManifest order -> backups.linger(node, () -> ask(order.task(), () -> complete(order)));
             case JobEffect.ListLogs(long task, var clusters) -> ask(task, () -> listLog(task, clusters.getLast()));
             case JobEffect.CheckPoint(long task, var source) -> ask(task, () -> check(task, source.backup()));
+            case JobEffect.Claim _ -> throw new IllegalStateException("no operator orders a simulated restore");
             case JobEffect.Delete order -> delete(order, 0);
             case JobEffect.TakeRange order ->
                 Pins.ask(node, order.task(), order.cut(), backups.pinUs(), (end, stored) -> onCut(order, end, stored));

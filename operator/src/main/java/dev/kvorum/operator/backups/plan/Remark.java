@@ -24,6 +24,7 @@ public record Remark(Reason reason, String message) {
             Reason.FILE_DAMAGED,
             Reason.WRONG_KEY,
             Reason.NO_BACKUP,
+            Reason.RESTORE_REPEATED,
             Reason.NODES_TOO_OLD);
 
     public Remark {

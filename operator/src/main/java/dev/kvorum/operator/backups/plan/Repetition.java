@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /**
  * Recognises a KVRestore that has been created again with the same name and spec, and would write old data over newer.
- * A saved copy has the operator's mark. A manifest has none, but the nodes know its job, unless they were recovered
- * after a disaster; then it has arrived before their bootstrap.
+ * The nodes refuse one of which their store has a record. These rules need no writable store: a saved copy has the
+ * operator's mark, and a manifest's job is still known, or the manifest has arrived before the bootstrap.
  */
 public record Repetition(JobRequest wish) {
 

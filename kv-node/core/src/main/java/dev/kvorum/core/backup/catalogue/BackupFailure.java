@@ -33,7 +33,9 @@ public final class BackupFailure extends RuntimeException {
         /** No point of the change log is at the time that was asked for. */
         NO_POINT,
         /** A bootstrap would lack writes, and nobody has accepted that. */
-        DATA_LEFT_OUT;
+        DATA_LEFT_OUT,
+        /** An equal KVRestore has run in this cluster, or in one from which it was recovered. */
+        RESTORE_REPEATED;
 
         public String word() {
             return name().toLowerCase(Locale.ROOT);

@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 final class JobsDraft {
     private static final int MAX_ENDED = 32;
 
-    /** By these the operator knows a KVRestore that is created again. Hourly backups must not push them out. */
+    /** By these the operator knows a repeated KVRestore that has left no {@link RestoreClaim} in the store. */
     private static final int MAX_RESTORES = 64;
 
     /** Uploads count as progress, so a backup that always loses a pin would never stall. */

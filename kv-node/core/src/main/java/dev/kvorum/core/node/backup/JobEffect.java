@@ -5,6 +5,7 @@ import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.RestoreSource;
 import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.RestoreClaim;
 import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.ring.BucketSettings;
@@ -34,6 +35,9 @@ public sealed interface JobEffect {
 
     /** Like {@link CheckChain}, also for the log up to the point: {@code Checked}, with the buckets of the point. */
     record CheckPoint(long task, RestoreSource source) implements Task {}
+
+    /** Records the claim under the last of these clusters, unless one of them has another uid's: {@code Done}. */
+    record Claim(long task, RestoreClaim claim, List<String> clusters) implements Task {}
 
     /** Writes the manifest if all its files are there: {@code Done}. */
     record WriteManifest(long task, Heading heading, List<BucketSettings> buckets, Map<SlotRange, Long> attempts)

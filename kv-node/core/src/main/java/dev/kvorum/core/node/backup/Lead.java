@@ -15,6 +15,7 @@ import dev.kvorum.core.backup.job.Job.Phase;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
+import dev.kvorum.core.backup.job.RestoreClaim;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.backup.log.Baseline;
@@ -218,19 +219,31 @@ final class Lead {
     }
 
     private void onChecked(long basis, Manifest manifest, @Nullable PointRef point) {
-        Heading heading = manifest.heading();
         JobOrder.Selection keys = job().order().selection();
         if (keys != null
                 && manifest.buckets().stream()
                         .noneMatch(
                                 bucket -> !bucket.isDeleted() && bucket.name().equals(keys.bucket()))) {
             String what = point == null
-                    ? "backup " + heading.ref().id()
+                    ? "backup " + manifest.heading().ref().id()
                     : "the point " + Instant.ofEpochMilli(point.timeMs());
             String advice = "; check its name, or if it was deleted, choose an earlier state with --at or --before";
             fail(new Setback(Setback.BUCKET_UNKNOWN, what + " has no bucket " + keys.bucket() + advice));
             return;
         }
+        RestoreClaim.of(job().order())
+                .ifPresentOrElse(
+                        claim -> run(
+                                number -> new JobEffect.Claim(
+                                        number, claim, lineage().clusters()),
+                                JobInput.Done.class,
+                                _ -> onAllowed(basis, manifest, point)),
+                        () -> onAllowed(basis, manifest, point));
+    }
+
+    private void onAllowed(long basis, Manifest manifest, @Nullable PointRef point) {
+        Heading heading = manifest.heading();
+        JobOrder.Selection keys = job().order().selection();
         if (keys != null && named(desk.state().buckets(), keys.into()).isEmpty()) {
             BucketSettings source = named(manifest.buckets(), keys.bucket()).orElseThrow();
             submit(new JobChange.Declare(job().id(), source, desk.seen().clusterMs()));

@@ -99,6 +99,22 @@ class RestoreJobTest {
     }
 
     @Test
+    void aKvRestoreThatTheStoreKnowsCreatesNoBucketAndReadsNothing() {
+        nodes.cluster.enable(Feature.CHANGE_LOG);
+        nodes.fail(JobEffect.Claim.class, Code.RESTORE_REPEATED);
+        var keys = new JobOrder.Selection("default", "", "copy", true);
+
+        Job job = nodes.run(
+                new JobOrder(JobOrder.Kind.RESTORE, "kvrestore/undo/2:ab", false, backup, JobOrder.ANY_TIME, keys));
+
+        assertThat(job.phase()).isEqualTo(Job.Phase.FAILED);
+        assertThat(job.setback().code()).isEqualTo("restore_repeated");
+        assertThat(nodes.cluster.state.buckets())
+                .extracting(BucketSettings::name)
+                .doesNotContain("copy");
+    }
+
+    @Test
     void aCancelledRestoreCreatesNoBucket() {
         nodes.cluster.enable(Feature.CHANGE_LOG);
         String id = nodes.ask(restoreInto("copy"));

@@ -187,6 +187,7 @@ final class Runners {
             case JobEffect.ListLogs(long id, var _) -> result = new JobInput.LogsListed(id, logs);
             case JobEffect.CheckPoint(long id, var source) ->
                 result = carryOut(node, new JobEffect.CheckChain(id, source.backup()));
+            case JobEffect.Claim _ -> {}
             case JobEffect.WriteManifest write ->
                 manifests.put(write.heading().ref().id(), manifest(write));
             case JobEffect.Delete(var _, var refs) -> refs.forEach(this::delete);
