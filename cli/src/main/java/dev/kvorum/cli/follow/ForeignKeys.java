@@ -10,7 +10,8 @@ import java.util.UUID;
 /** The keys that the bucket had at the start and that Redis has never had, as hashes. They are not deleted. */
 final class ForeignKeys {
 
-    private static final int MAX_KEYS = 1 << 21;
+    /** While the array doubles, a key takes 24 bytes. */
+    private static final int MAX_KEYS = Math.clamp(Runtime.getRuntime().maxMemory() / 48, 1, 1 << 30);
 
     private long[] hashes = new long[16];
     private int count;
@@ -21,7 +22,7 @@ final class ForeignKeys {
     void add(Location location) {
         if (count == MAX_KEYS) {
             throw new TransferException("the bucket has over " + MAX_KEYS + " keys that Redis does not have; name an"
-                    + " empty bucket, or delete them with --prune");
+                    + " empty bucket, delete them with --prune, or allow more memory with JAVA_TOOL_OPTIONS=-Xmx…");
         }
         hashes = count < hashes.length ? hashes : Arrays.copyOf(hashes, 2 * count);
         hashes[count++] = hash(location);

@@ -5,6 +5,7 @@ import dev.kvorum.cli.destination.Bucket;
 import dev.kvorum.cli.source.RedisSource;
 import dev.kvorum.cli.transfer.Import;
 import dev.kvorum.cli.transfer.Tally;
+import dev.kvorum.cli.value.Location;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ public final class SinglePass {
     private final RedisSource redis;
     private final Bucket bucket;
     private final Tally tally;
+    private final ForeignKeys foreign = new ForeignKeys();
     private boolean prunes;
     private boolean keeps;
     private boolean isLive;
@@ -56,6 +58,9 @@ public final class SinglePass {
         redis.awaitLoaded();
         String identity = redis.identity();
         Optional<String> changes = redis.changeCount();
+        if (keeps && !isLive) {
+            noteForeignKeys(resumes);
+        }
         Import loader = new Import(bucket, progress, tally);
         if (prunes) {
             Functions functions = new Functions(bucket);
@@ -74,15 +79,29 @@ public final class SinglePass {
         }
     }
 
+    /** Afterwards, another key that only the bucket has is one that Redis has deleted behind the copy. */
+    private void noteForeignKeys(boolean resumes) {
+        for (int i = 0; i < redis.room(); i++) {
+            int number = i;
+            bucket.database(number)
+                    .eachPage(
+                            keys -> redis.lacking(number, keys).forEach(key -> foreign.add(new Location(number, key))));
+        }
+        if (resumes && foreign.size() > 0) {
+            tally.note("the bucket keeps " + foreign.size() + " keys that Redis lacks, including any that Redis has"
+                    + " deleted since the earlier run");
+        }
+    }
+
     private Optional<String> signOfWrite(Optional<String> atStart, boolean resumes) {
         Optional<String> afterCopy = redis.changeCount();
         // The writes since an earlier run were not counted, and a provider may always show 0.
         if (!resumes && atStart.filter(count -> !count.startsWith("0@")).isPresent() && atStart.equals(afterCopy)) {
             return Optional.empty();
         }
-        // The comparison misses a write behind it, and takes a deleted key for one that is to be kept.
+        // The comparison misses a write behind it.
         return difference()
-                .or(() -> (keeps && showsWrite(atStart, afterCopy)) || showsWrite(afterCopy, redis.changeCount())
+                .or(() -> showsWrite(afterCopy, redis.changeCount())
                         ? Optional.of("Redis's count of changes has risen")
                         : Optional.empty());
     }
@@ -103,7 +122,7 @@ public final class SinglePass {
                         redis.sizes().keySet().stream()
                                 .flatMap(number -> redis.databases(number).stream())
                                 .map(part -> part.findInPages(keys -> difference(part.number(), keys))),
-                        IntStream.range(0, keeps ? 0 : redis.room())
+                        IntStream.range(0, redis.room())
                                 .mapToObj(number -> bucket.database(number)
                                         .findInPages(keys -> difference(number, redis.lacking(number, keys)))))
                 .flatMap(Optional::stream)
@@ -111,6 +130,6 @@ public final class SinglePass {
     }
 
     private Optional<String> difference(int number, List<byte[]> keys) {
-        return Verify.firstDifference(redis, bucket, number, keys, _ -> false);
+        return Verify.firstDifference(redis, bucket, number, keys, foreign::contains);
     }
 }

@@ -171,6 +171,24 @@ class CutOverIT {
         }
     }
 
+    @Test
+    void anImportThatKeepsOtherKeysNoticesADeletionBehindItsCopy() throws Exception {
+        send(node, "SET foreign 1");
+        send(redis, "MSET stays 1 goes 2");
+        try (var hosted = new HidingProxy(COUNTER)) {
+            hosted.onHiding = () -> {
+                if (node.ask("EXISTS", "goes").number() == 1) {
+                    redis.ask("DEL", "goes");
+                }
+            };
+
+            Run run = run("import -b redis --keep --from " + hosted.address());
+
+            assertThat(run.code()).as(run.err()).isOne();
+            assertThat(run.err()).contains("written during the import", "goes").doesNotContain("foreign");
+        }
+    }
+
     private static void requireStill(String url, Session source) throws Exception {
         source.attempt(IntStream.range(0, 3_000)
                 .mapToObj(i -> Words.of("SET", "old" + i, 1))

@@ -13,6 +13,9 @@ final class HidingProxy implements AutoCloseable {
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.ofLiteral(Servers.HOST));
     private final String hidden;
 
+    /** Runs whenever a word is hidden, before the client gets the reply. */
+    volatile Runnable onHiding = () -> {};
+
     HidingProxy(String hidden) throws IOException {
         this.hidden = hidden;
         Thread.startVirtualThread(this::serve);
@@ -40,8 +43,12 @@ final class HidingProxy implements AutoCloseable {
                 to) {
             to.setTcpNoDelay(true);
             for (int count; (count = from.getInputStream().read(buffer)) >= 0; ) {
-                String text = new String(buffer, 0, count, ISO_8859_1).replace(hidden, "x".repeat(hidden.length()));
-                to.getOutputStream().write(text.getBytes(ISO_8859_1));
+                String text = new String(buffer, 0, count, ISO_8859_1);
+                if (text.contains(hidden)) {
+                    onHiding.run();
+                }
+                to.getOutputStream()
+                        .write(text.replace(hidden, "x".repeat(hidden.length())).getBytes(ISO_8859_1));
             }
         } catch (IOException _) {
             // One side has left.
