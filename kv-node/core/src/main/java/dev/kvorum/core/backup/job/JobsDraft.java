@@ -1,6 +1,7 @@
 package dev.kvorum.core.backup.job;
 
 import dev.kvorum.core.backup.catalogue.BackupRef;
+import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.job.Job.Phase;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.ring.SlotRange;
@@ -86,11 +87,16 @@ final class JobsDraft {
 
     /** Whether a running backup may be what the restore is to read. Its next try would hold the mistake. */
     private boolean mayNeed(JobOrder restore, Job running) {
-        boolean isItsTime = restore.beforeMs() != JobOrder.ANY_TIME && restore.beforeMs() > running.beganAtMs();
-        return running.kind() == Kind.BACKUP
-                && (restore.backup().equals(running.id())
-                        || isItsTime
-                        || before.lastCompleted().isEmpty());
+        if (running.kind() != Kind.BACKUP) {
+            return false;
+        }
+        if (!restore.backup().equals(Catalogue.LATEST)) {
+            return restore.backup().equals(running.id()) || running.formerIds().contains(restore.backup());
+        }
+        long untilMs = restore.atMs().orElse(restore.beforeMs());
+        boolean isFirst = before.lastCompleted().isEmpty();
+        boolean isItsTime = restore.beforeMs() != JobOrder.ANY_TIME;
+        return untilMs > running.beganAtMs() && (isFirst || isItsTime);
     }
 
     /** The next try takes the job's place, so nothing on record has failed. */

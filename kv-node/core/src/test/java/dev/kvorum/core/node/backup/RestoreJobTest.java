@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 
 /** How a restore gets its bucket, and what the authority keeps of its findings. */
 class RestoreJobTest {
-    private final Runners nodes = new Runners();
+    private Runners nodes = new Runners();
     private String backup = "";
 
     @BeforeEach
@@ -190,6 +190,32 @@ class RestoreJobTest {
         nodes.change(new JobChange.Ask("undo", order, beforeMs));
 
         assertThat(nodes.job(running).phase()).isEqualTo(Job.Phase.RUNNING);
+    }
+
+    @Test
+    void aRestoreSparesTheNextTryOfTheBackupThatItNames() {
+        nodes.cluster.enable(Feature.UNDO);
+        JobOrder order = JobOrder.backup("long");
+        String first = beginEndless(order);
+        nodes.run(restoreInto("default"));
+        nodes.pass(10);
+        Job again = nodes.jobs().find(order).orElseThrow();
+        var keys = restoreInto("default").selection();
+
+        nodes.ask(new JobOrder(JobOrder.Kind.RESTORE, "next", false, first, JobOrder.ANY_TIME, keys));
+
+        assertThat(nodes.job(again.id()).phase()).isEqualTo(Job.Phase.RUNNING);
+    }
+
+    @Test
+    void aRestoreOfAnAncestorsTimeGoesBeforeTheFirstBackupOfARecoveredCluster() {
+        nodes = new Runners();
+        nodes.cluster.enable(Feature.UNDO);
+        String first = beginEndless(JobOrder.backup("long"));
+
+        nodes.ask(restoreAt(nodes.job(first).beganAtMs() - 1));
+
+        assertThat(nodes.jobs().runningBackup()).isEmpty();
     }
 
     @Test
