@@ -120,12 +120,20 @@ public class UserReconciler {
         var buckets =
                 new TreeSet<>(OwnRedis.claimed(own, Security.of(seen.spec()).userNamespaces()));
         own.stream()
-                .flatMap(user -> Stream.ofNullable(user.getSpec().defaultBucket()))
+                .flatMap(user -> named(user.getSpec()))
                 .filter(bucket -> !UserRedis.isName(bucket))
                 .forEach(buckets::add);
         return Optional.of(new Advice.Users(
                 buckets,
                 all.stream().filter(user -> isFirst(user, seen.cluster())).findFirst()));
+    }
+
+    private static Stream<String> named(KVUserSpec spec) {
+        return Stream.concat(
+                Stream.ofNullable(spec.defaultBucket()),
+                Optional.ofNullable(spec.rights()).stream()
+                        .flatMap(List::stream)
+                        .map(KVUserSpec.Right::bucket));
     }
 
     private static boolean isFirst(KVUser user, ClusterRef cluster) {

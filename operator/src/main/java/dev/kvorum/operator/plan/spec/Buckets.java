@@ -84,8 +84,20 @@ public final class Buckets {
                         .toList();
     }
 
-    /** Says which buckets cannot exist yet. The first attempt that finds all nodes updated raises the level. */
+    /** Says which buckets are not yet as the spec asks. */
     public static Optional<Finding> waitingFinding(Observed seen) {
+        String names = Stream.concat(fresh(seen).stream(), altered(seen).stream())
+                .map(Bucket::name)
+                .limit(MAX_NAMED)
+                .collect(Collectors.joining(", "));
+        return levelAwaited(seen)
+                .or(() -> Optional.of("these buckets are being created or changed: " + names)
+                        .filter(_ -> !names.isEmpty()))
+                .map(why -> new Finding(ConditionType.UPDATE_AVAILABLE, Reason.BUCKETS_WAIT, why));
+    }
+
+    /** The first attempt that finds all nodes updated raises the level. */
+    private static Optional<String> levelAwaited(Observed seen) {
         int level = seen.reports().mapToInt(NodeReport::featureLevel).max().orElse(0);
         List<Bucket> waiting = fresh(seen).stream()
                 .filter(bucket -> bucket.awaitedLevel() > level)
@@ -94,12 +106,9 @@ public final class Buckets {
         String names = waiting.stream().map(Bucket::name).collect(Collectors.joining(", "));
         return waiting.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Finding(
-                        ConditionType.UPDATE_AVAILABLE,
-                        Reason.BUCKETS_WAIT,
-                        "these buckets need feature level " + needed + ", and are created as soon as all"
-                                + " nodes run release " + Bucket.releaseOf(needed) + " or later: " + names
-                                + "; update spec.image if it is older"));
+                : Optional.of("these buckets need feature level " + needed + ", and are created as soon as all"
+                        + " nodes run release " + Bucket.releaseOf(needed) + " or later: " + names
+                        + "; update spec.image if it is older");
     }
 
     /**
@@ -208,7 +217,9 @@ public final class Buckets {
             return "the operator deletes " + String.join(", ", asked) + " as soon as no backup or restore needs it";
         }
         Optional<String> listing = BucketsInUse.nextStep(
-                seen, HeldBuckets.of(seen).values().stream().filter(bucket -> !isListed(seen, bucket)));
+                seen,
+                HeldBuckets.of(seen).values().stream()
+                        .filter(bucket -> !isListed(seen, bucket) && !isClaimed(seen, bucket.name())));
         if (listing.isPresent()) {
             return listing.get();
         }

@@ -19,14 +19,18 @@ final class BucketsInUse {
         if (seen.advice().restoreTargets().isEmpty() && seen.spec().backup() != null) {
             return Optional.of("the operator cannot list KVRestores yet, so one of these may hold restored data");
         }
-        return unlisted.filter(bucket -> !UserRedis.isName(bucket.name()))
-                .flatMap(bucket -> use(seen, bucket).stream()
-                        .map(use -> bucket.name() + " " + use + ", and `kubectl -n "
-                                + seen.cluster().namespace() + " patch kvc/"
-                                + seen.cluster().name()
-                                + " --type json -p '[{\"op\":\"add\",\"path\":\"/spec/buckets/-\",\"value\":"
-                                + entry(bucket) + "}]'` lists it"))
+        return unlisted.flatMap(bucket -> use(seen, bucket).stream()
+                        .map(use -> bucket.name() + " " + use + ", and " + listing(seen, bucket)))
                 .findFirst();
+    }
+
+    private static String listing(Observed seen, Bucket bucket) {
+        return UserRedis.isName(bucket.name())
+                ? "is in use again once you apply its KVUser"
+                : "`kubectl -n " + seen.cluster().namespace() + " patch kvc/"
+                        + seen.cluster().name()
+                        + " --type json -p '[{\"op\":\"add\",\"path\":\"/spec/buckets/-\",\"value\":"
+                        + entry(bucket) + "}]'` lists it";
     }
 
     private static Optional<String> use(Observed seen, Bucket bucket) {
@@ -37,7 +41,7 @@ final class BucketsInUse {
             return Optional.of("serves database " + bucket.database());
         }
         if (seen.advice().usersBuckets().orElse(Set.of()).contains(bucket.name())) {
-            return Optional.of("is the default bucket of a KVUser");
+            return Optional.of("is used by a KVUser");
         }
         return seen.document()
                 .map(BootstrapDocument::origin)

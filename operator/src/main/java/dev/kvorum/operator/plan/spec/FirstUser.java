@@ -8,6 +8,7 @@ import dev.kvorum.crds.spec.Storage;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.user.KVUserSpec;
 import dev.kvorum.operator.desired.ClusterRef;
+import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.observe.Advice;
 import dev.kvorum.operator.observe.Observed;
@@ -31,7 +32,8 @@ public final class FirstUser {
 
     public static Step step(Observed seen) {
         boolean isMissing =
-                wanted(seen).filter(users -> users.first().isEmpty()).isPresent();
+                wanted(seen).filter(users -> users.first().isEmpty()).isPresent()
+                        && doubt(seen).isEmpty();
         return Step.proceed(
                 "create the first user",
                 redis(HeldBuckets.of(seen)).filter(_ -> isMissing).stream()
@@ -46,16 +48,39 @@ public final class FirstUser {
                 .or(() -> DatabaseMoves.first(held));
     }
 
-    /** Keeps a cluster from becoming Ready while that Secret does not work. It makes no Ready cluster unready. */
-    public static Optional<Finding> finding(Observed seen) {
-        boolean wasReady = Optional.ofNullable(seen.status()).stream()
+    /** A backup has no users. After an undo the application has another bucket, and the old one has stale keys. */
+    private static Optional<String> doubt(Observed seen) {
+        Map<String, Bucket> held = HeldBuckets.of(seen);
+        List<String> candidates = seen.document().map(BootstrapDocument::origin).stream()
+                .flatMap(origin -> origin.buckets().stream())
+                .filter(name -> !UserRedis.isName(name))
+                .flatMap(name -> Optional.ofNullable(held.get(name)).stream())
+                .filter(Bucket::hasDatabases)
+                .map(Bucket::name)
+                .toList();
+        return candidates.size() < 2 || wasReady(seen)
+                ? Optional.empty()
+                : Optional.of(
+                        "the backup does not say which Redis the application used (" + String.join(", ", candidates)
+                                + "); apply its manifest, or run `kubectl kvorum -n "
+                                + seen.cluster().namespace()
+                                + " user create " + seen.cluster().firstUser() + " -c "
+                                + seen.cluster().name() + " --bucket BUCKET`");
+    }
+
+    private static boolean wasReady(Observed seen) {
+        return Optional.ofNullable(seen.status()).stream()
                 .flatMap(status -> ready(status.conditions()).stream())
                 .anyMatch(FirstUser::isTrue);
+    }
+
+    /** Keeps a cluster from becoming Ready while that Secret does not work. It makes no Ready cluster unready. */
+    public static Optional<Finding> finding(Observed seen) {
         return wanted(seen)
-                .filter(_ -> !wasReady && !HeldBuckets.of(seen).isEmpty())
+                .filter(_ -> !wasReady(seen) && !HeldBuckets.of(seen).isEmpty())
                 .flatMap(users -> users.first()
                         .map(user -> obstacle(seen.cluster(), user))
-                        .orElseGet(() -> Optional.of("it does not exist yet")))
+                        .orElseGet(() -> Optional.of(doubt(seen).orElse("it does not exist yet"))))
                 .map(why -> new Finding(
                         ConditionType.UPDATE_AVAILABLE,
                         Reason.USER_WAITS,

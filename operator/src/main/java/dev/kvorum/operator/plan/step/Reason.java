@@ -77,7 +77,7 @@ public enum Reason {
     OPERATOR_CHANGED(
             "This operator version has a newer pod template. Pods get it with the next change that restarts them."),
     BUCKETS_FIXED("The spec changes an immutable bucket setting, which stays as it is."),
-    BUCKETS_WAIT("A bucket waits for nodes of a release that supports it, or a database number for their answer."),
+    BUCKETS_WAIT("A bucket is being created or changed, or waits for nodes of a release that supports it."),
     KEYS_ELSEWHERE("The spec would put an empty bucket in the place of one with keys, so no database number changes."),
     USER_WAITS("The KVUser that the operator generates for a cluster is not ready."),
     BUCKETS_UNLISTED(

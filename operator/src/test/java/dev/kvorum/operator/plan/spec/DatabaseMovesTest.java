@@ -88,8 +88,20 @@ class DatabaseMovesTest {
 
         ground.usersRedis = Optional.of(Set.of("redis"));
         ground.apply(BESIDE).apply("buckets: []");
-        ground.assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", "redis is the default bucket of a KVUser");
+        ground.assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", "redis is used by a KVUser");
         assertThat(ground.message(UPDATE_AVAILABLE)).doesNotContain("permanently");
+    }
+
+    @Test
+    void theClusterIsNotReadyBeforeItsBucketsAreAsAsked() {
+        ground.apply("buckets: [{name: a, database: 1}, {name: b, database: 2}]");
+        ground.change("buckets: [{name: a, database: 2}, {name: b, database: 1}]");
+
+        ground.runOnce();
+        ground.assertCondition(READY, "SpecWaits", "being created or changed: a, b");
+
+        ground.runUntilIdle().assertCondition(READY, "AllNodesServe", "ready");
+        assertThat(numbers()).containsExactlyInAnyOrder("a 2", "b 1");
     }
 
     private List<String> numbers() {

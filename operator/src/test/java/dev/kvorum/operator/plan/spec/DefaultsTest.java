@@ -17,6 +17,7 @@ import io.fabric8.kubernetes.api.model.Secret;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -164,6 +165,35 @@ class DefaultsTest {
         } else {
             assertThat(firstUser().getSpec().defaultBucket()).isEqualTo("default");
         }
+    }
+
+    @Test
+    void aRecoveryAfterAnUndoDoesNotGuessTheApplicationsBucket() {
+        recover("default", "restored");
+
+        assertThat(ground.api.has(KVUser.class, "demo-app")).isFalse();
+        ground.assertCondition(READY, "SpecWaits", "(default, restored)", "user create demo-app");
+    }
+
+    @Test
+    void aUsersRedisFromTheBackupIsNotOfferedForDeletionBeforeItsUserIsApplied() {
+        String own = UserRedis.shardedNameFor("cart");
+        recover("default", own);
+        reportUser("True");
+
+        ground.assertCondition(UPDATE_AVAILABLE, "BucketsUnlisted", own + " came with the backup", "its KVUser");
+        assertThat(ground.message(UPDATE_AVAILABLE)).doesNotContain("permanently");
+    }
+
+    private void recover(String... redisBuckets) {
+        ground = Ground.withDefaults(Ground.THREE + RESTORE);
+        ground.nodes.loads.latest = "20270105T080000Z-0001";
+        ground.nodes.loads.buckets = List.of(redisBuckets);
+        ground.nodes.loads.stored = Stream.of(redisBuckets)
+                .map(name -> Founding.bucket(dev.kvorum.crds.spec.Bucket.shardedRedisNamed(name), "quorum", "quorum"))
+                .toList();
+        ground.runUntilIdle().nodes.loads.finish(1, 1, 1);
+        ground.runUntilIdle();
     }
 
     private void start(String spec) {
