@@ -38,6 +38,17 @@ class SchedulesTest {
     }
 
     @Test
+    void theBackupThatTheNodesHaveBegunServesAsTheFirstOfTheSchedule() {
+        ground.jobs.beginOwnBackup();
+        demo.backUpTo(BackupGround.S3, HOURLY).end("completed", null);
+
+        assertThat(demo.backups()).isEmpty();
+        assertThat(demo.backedUp()).startsWith("True");
+        ground.runAfter(HOUR);
+        assertThat(demo.backups()).hasSize(1);
+    }
+
+    @Test
     void clockThatWasAYearAheadStopsNothingAndOldObjectsGo() {
         demo.askBackup("mine");
         demo.backUpTo(BackupGround.S3, HOURLY).end("completed", null);

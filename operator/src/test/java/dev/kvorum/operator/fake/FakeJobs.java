@@ -83,6 +83,11 @@ public final class FakeJobs implements JobAdmin {
         });
     }
 
+    /** As the nodes do for their change log. */
+    public void beginOwnBackup() {
+        begin(new JobOrder.Take("change-log/0", false), "backup", "change-log/0");
+    }
+
     /** Gives all running jobs this phase, and a cause with this code. */
     public void become(String phase, @Nullable String code) {
         jobs.replaceAll(job -> job.hasEnded() ? job : changed(job, phase, code));

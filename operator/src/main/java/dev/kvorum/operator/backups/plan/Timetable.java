@@ -58,6 +58,7 @@ public final class Timetable {
     /** The KVBackup to make now. None is made while an earlier one of the schedule has not ended. */
     public Optional<KVBackup> backup() {
         if (!isDue(backups, former.scheduledUntil())
+                || isFirstUnderWay()
                 || jobs.wishes().backups().isEmpty()
                 || !scheduled().allMatch(JobRequest::hasEnded)) {
             return Optional.empty();
@@ -68,6 +69,12 @@ public final class Timetable {
                 .build());
         backup.setSpec(new KVBackupSpec(cluster.name(), false));
         return Optional.of(backup);
+    }
+
+    /** The nodes may have begun a backup for their change log. A second would only double the load of their start. */
+    private boolean isFirstUnderWay() {
+        return former.scheduledUntil() == null
+                && jobs.unended().anyMatch(job -> String.valueOf(job.name()).startsWith("change-log/"));
     }
 
     /** The rehearsal to ask for now. Its name stays the same until the status notes it, also across a crash. */
@@ -134,7 +141,7 @@ public final class Timetable {
         // A KVBackup that has yet to begin serves all times up to now.
         boolean isServed = asked.contains(Asked.BACKUP)
                 || (isDue(backups, former.scheduledUntil())
-                        && scheduled().anyMatch(wish -> !wish.isAccepted() && !wish.hasEnded()));
+                        && (isFirstUnderWay() || scheduled().anyMatch(wish -> !wish.isAccepted() && !wish.hasEnded())));
         return new BackupStatus(
                 began,
                 completed.map(JobReport::id).orElse(former.lastCompletedId()),
