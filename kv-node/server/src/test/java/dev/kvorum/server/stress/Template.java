@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * A line of {@code stress-requests.txt}, which explains the placeholders.
  *
  * @param name a command, or a route as {@code METHOD:path}
- * @param normalError is part of the error that the request may get on a quiet node; empty if it must succeed
+ * @param normalError matches part of the error that the request may get on a quiet node; empty if it must succeed
  */
 record Template(String name, String text, String normalError) {
 
@@ -87,7 +87,8 @@ record Template(String name, String text, String normalError) {
     }
 
     boolean isNormal(String error) {
-        return !normalError.isEmpty() && error.contains(normalError);
+        return !normalError.isEmpty()
+                && Pattern.compile(normalError).matcher(error).find();
     }
 
     /** The words of each command; for a route, one list. */
