@@ -194,7 +194,8 @@ class AuthorityStepsTest {
         assertThat(ground.nodes.authority().operators()).containsExactly("kvorum-operator", "another");
         assertThat(ground.nodes.authority().buckets()).hasSize(1);
         ground.assertCondition(ConditionType.DEGRADED, "SessionSuperseded", "another opened session 2");
-        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
+        ground.assertCondition(ConditionType.READY, "SpecWaits", "being created or changed: orders");
         assertThat(ground.events("Warning")).extracting(Event::getReason).contains("SessionSuperseded");
     }
 
@@ -249,7 +250,8 @@ class AuthorityStepsTest {
 
         assertThat(ground.passOnce()).isFalse();
         assertThat(ground.condition(ConditionType.PROGRESSING).reason()).isEqualTo("AuthoritySilent");
-        assertThat(ground.condition(ConditionType.READY).status()).isEqualTo("True");
+        assertThat(ground.condition(ConditionType.AVAILABLE).status()).isEqualTo("True");
+        ground.assertCondition(ConditionType.READY, "SpecWaits", "being created or changed: orders");
 
         ground.nodes.authority().speakAgain();
         ground.runUntilIdle();
