@@ -8,9 +8,12 @@ import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.RestoreClaim;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 
 /** The store's record of the KVRestores that have run. */
 public final class RestoreClaims {
+
+    private static final String ALL = "all";
 
     private final Carrier carrier;
 
@@ -19,34 +22,72 @@ public final class RestoreClaims {
     }
 
     /**
-     * Throws {@link BackupFailure} if the claim belongs to another uid.
+     * Throws {@link BackupFailure} if the claim belongs to another uid, or if it is doubtful and may do so.
      *
      * @param clusters the ancestors, and last the running cluster
      */
-    public void take(RestoreClaim claim, List<String> clusters) {
-        String own = BackupRef.escaped(claim.uid());
-        boolean isTaken = clusters.stream()
-                .flatMap(cluster -> carrier.store.list(directory(cluster, claim)).fileSizes().keySet().stream())
-                .anyMatch(name -> !name.equals(own));
-        if (isTaken) {
+    public void take(RestoreClaim claim, List<String> clusters, boolean isDoubtful) {
+        List<String> uids = clusters.stream()
+                .flatMap(cluster -> namesIn(directory(cluster, claim)).stream())
+                .toList();
+        if (uids.stream().anyMatch(uid -> !uid.equals(BackupRef.escaped(claim.uid())))) {
             throw new BackupFailure(
                     Code.RESTORE_REPEATED,
                     "nothing was restored, because the store has the record of a KVRestore of this name and spec;"
                             + " delete this one, or to restore again, create it under another name");
         }
+        List<String> ancestors = clusters.subList(0, clusters.size() - 1);
+        if (isDoubtful && uids.isEmpty() && !ancestors.stream().allMatch(this::hasAllRecords)) {
+            throw new BackupFailure(
+                    Code.RESTORE_REPEATED,
+                    "nothing was restored, because the cluster was recovered within the last day, and the store does"
+                            + " not show whether this KVRestore has run before that; delete it, or to restore, create"
+                            + " it with generateName or run kvorum restore");
+        }
         try {
-            carrier.put(directory(clusters.getLast(), claim) + own, new byte[] {'\n'});
+            record(clusters.getLast(), claim);
         } catch (BackupFailure failure) {
-            // A store that is full or read-only must not prevent an undo.
+            // A store that is full or read-only must not prevent an undo. The next backup writes the record.
             if (failure.code().mayPass()) {
                 throw failure;
             }
         }
     }
 
+    /** Writes the records that are missing, and then notes if none is. */
+    public void complete(String cluster, RestoreClaim.Known known) {
+        known.claims().forEach(claim -> record(cluster, claim));
+        if (known.areAll()) {
+            putOnce(below(cluster, ALL), "recorded");
+        }
+    }
+
+    private boolean hasAllRecords(String cluster) {
+        return !namesIn(below(cluster, ALL)).isEmpty();
+    }
+
+    private void record(String cluster, RestoreClaim claim) {
+        putOnce(directory(cluster, claim), BackupRef.escaped(claim.uid()));
+    }
+
+    /** A locked bucket refuses to replace a file. */
+    private void putOnce(String directory, String name) {
+        if (!namesIn(directory).contains(name)) {
+            carrier.put(directory + name, new byte[] {'\n'});
+        }
+    }
+
+    private Set<String> namesIn(String directory) {
+        return carrier.store.list(directory).fileSizes().keySet();
+    }
+
     /** A KVRestore's name may be too long for a file. */
     private static String directory(String cluster, RestoreClaim claim) {
         byte[] hash = Carrier.sha256().digest(claim.manifest().getBytes(UTF_8));
-        return new BackupRef(cluster, "restores").file(HexFormat.of().formatHex(hash, 0, 16) + "/");
+        return below(cluster, HexFormat.of().formatHex(hash, 0, 16));
+    }
+
+    private static String below(String cluster, String directory) {
+        return new BackupRef(cluster, "restores").file(directory + "/");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.crds.KVRestore;
+import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
@@ -80,6 +81,15 @@ class RestoresTest {
 
         run("existing: Overwrite, prefix: a");
         assertThat(demo.restore()).isEqualTo("COMPLETED RestoreCompleted");
+    }
+
+    @Test
+    void theNodesLearnThatANameWasGenerated() {
+        demo.askRestore("");
+        KVRestore restore = ground.api.get(KVRestore.class, "undo");
+        restore.getMetadata().setGenerateName("un");
+
+        assertThat(Serialization.asJson(JobRequest.of(restore).order())).contains(":generated\"");
     }
 
     @Test

@@ -282,7 +282,7 @@ class RestoreIT {
     }
 
     /** As when a KVRestore is still in Git after a disaster. */
-    private static void repeatAKvRestoreOfTheSource(LoopbackNodes copy) {
+    private static void repeatAKvRestoreOfTheSource(LoopbackNodes copy) throws Exception {
         String order =
                 "{'name':'kvrestore/%s','bucket':'default','prefix':'k1','existing':'overwrite'}".replace('\'', '"');
         assertThat(job(source, "restores", order.formatted("undo/first-uid:ab")).getString("phase"))
@@ -294,6 +294,16 @@ class RestoreIT {
         assertThat(redis(copy, "GET k1")).containsExactly("$5 newer");
 
         job(copy, "restores", order.formatted("again/third-uid:ab"));
+        assertThat(redis(copy, "GET k1")).containsExactly("$1 1");
+
+        // As if the source had run on nodes that kept no records.
+        Files.delete(directory.resolve("store/first/restores/all/recorded"));
+        redis(copy, "SET k1 newer");
+        assertThat(job(copy, "restores", order.formatted("old/fourth-uid:ab")).encode())
+                .contains("failed", "restore_repeated", "generateName");
+        assertThat(redis(copy, "GET k1")).containsExactly("$5 newer");
+
+        job(copy, "restores", order.formatted("old-x7k2p/fifth-uid:generated"));
         assertThat(redis(copy, "GET k1")).containsExactly("$1 1");
     }
 

@@ -45,7 +45,7 @@ public record JobRequest(CustomResource<?, JobStatus> resource, String cluster, 
     public static JobRequest of(KVRestore restore) {
         KVRestoreSpec spec = restore.getSpec();
         var order = new JobOrder.Restore(
-                jobName(restore) + Repetition.digest(spec),
+                jobName(restore) + Repetition.digest(restore),
                 spec.before() == null && spec.at() == null ? spec.backup() : null,
                 inUtc(spec.before()),
                 inUtc(spec.at()),

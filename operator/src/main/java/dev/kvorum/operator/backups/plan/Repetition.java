@@ -26,8 +26,15 @@ public record Repetition(JobRequest wish) {
     /** Velero's label, for copies from before the operator marked them. */
     private static final String OF_VELERO = "velero.io/restore-name";
 
-    /** Ends the name of a restore's job, so that a changed spec under the same name is a new request. */
-    static String digest(KVRestoreSpec spec) {
+    /**
+     * Ends the name of a restore's job, so that a changed spec under the same name is a new request. No manifest yields
+     * a generated name twice, so the nodes need no record of one.
+     */
+    static String digest(KVRestore restore) {
+        if (restore.getMetadata().getGenerateName() != null) {
+            return ":generated";
+        }
+        KVRestoreSpec spec = restore.getSpec();
         Object[] fields = {
             spec.backup(),
             spec.before(),
@@ -85,7 +92,7 @@ public record Repetition(JobRequest wish) {
         return job.startsWith(JobRequest.OF_RESTORES + metadata().getName() + "/")
                 && !job.startsWith(JobRequest.jobName(wish.resource()))
                 && (!job.contains(":")
-                        || job.endsWith(digest((KVRestoreSpec) wish.resource().getSpec())));
+                        || job.endsWith(digest((KVRestore) wish.resource())));
     }
 
     private String marked() {

@@ -36,11 +36,20 @@ public sealed interface JobEffect {
     /** Like {@link CheckChain}, also for the log up to the point: {@code Checked}, with the buckets of the point. */
     record CheckPoint(long task, RestoreSource source) implements Task {}
 
-    /** Records the claim under the last of these clusters, unless one of them has another uid's: {@code Done}. */
-    record Claim(long task, RestoreClaim claim, List<String> clusters) implements Task {}
+    /**
+     * Records the claim under the last of these clusters, unless one of them has another uid's: {@code Done}.
+     *
+     * @param isDoubtful whether it also fails if an ancestor's records may be incomplete
+     */
+    record Claim(long task, RestoreClaim claim, List<String> clusters, boolean isDoubtful) implements Task {}
 
-    /** Writes the manifest if all its files are there: {@code Done}. */
-    record WriteManifest(long task, Heading heading, List<BucketSettings> buckets, Map<SlotRange, Long> attempts)
+    /** Writes the missing records of the restores, and the manifest if all its files are there: {@code Done}. */
+    record WriteManifest(
+            long task,
+            Heading heading,
+            List<BucketSettings> buckets,
+            Map<SlotRange, Long> attempts,
+            RestoreClaim.Known restores)
             implements Task {}
 
     /** Deletes the manifests of these backups in order, then their other files: {@code Done}. */

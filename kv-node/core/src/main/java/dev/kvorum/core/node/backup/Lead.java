@@ -22,6 +22,7 @@ import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.backup.log.Past;
 import dev.kvorum.core.backup.log.PointName;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.SlotRange;
 import java.time.Instant;
@@ -40,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  * quiet. Each of these ends with a command, and begins anew if that has no effect.
  */
 final class Lead {
+    private static final long REAPPLIED_WITHIN_MS = 86_400_000;
+
     private final Desk desk;
     private final Assignment assignment;
     private final Purge purge;
@@ -235,10 +238,19 @@ final class Lead {
                 .ifPresentOrElse(
                         claim -> run(
                                 number -> new JobEffect.Claim(
-                                        number, claim, lineage().clusters()),
+                                        number, claim, lineage().clusters(), mayComeWithRecovery(keys)),
                                 JobInput.Done.class,
                                 _ -> onAllowed(basis, manifest, point)),
                         () -> onAllowed(basis, manifest, point));
+    }
+
+    /** Whether the restore could harm a bucket, and arrives as soon after a recovery as the manifests of Git do. */
+    private boolean mayComeWithRecovery(JobOrder.@Nullable Selection keys) {
+        Bootstrap.Origin origin = lineage().origin();
+        return origin != null
+                && job().askedAtMs() < origin.restoredAtMs() + REAPPLIED_WITHIN_MS
+                && keys != null
+                && named(desk.state().buckets(), keys.into()).isPresent();
     }
 
     private void onAllowed(long basis, Manifest manifest, @Nullable PointRef point) {
@@ -306,7 +318,7 @@ final class Lead {
                 lineage().ancestors(),
                 desk.state().featureLevel(),
                 desk.jobs().isPartial());
-        return new JobEffect.WriteManifest(number, heading, desk.state().buckets(), attempts);
+        return new JobEffect.WriteManifest(number, heading, desk.state().buckets(), attempts, RestoreClaim.Known.in(desk.jobs()));
     }
 
     /** The backup exists by now, so a listing that fails only puts the deletion off. */

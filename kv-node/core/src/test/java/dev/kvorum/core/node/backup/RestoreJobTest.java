@@ -14,6 +14,9 @@ import dev.kvorum.core.backup.job.Findings;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
+import dev.kvorum.core.backup.job.RestoreClaim;
+import java.util.List;
+import java.util.stream.IntStream;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.PointName;
@@ -112,6 +115,24 @@ class RestoreJobTest {
         assertThat(nodes.cluster.state.buckets())
                 .extracting(BucketSettings::name)
                 .doesNotContain("copy");
+    }
+
+    @Test
+    void aBackupKnowsTheKvRestoresThatHaveRunAndWhetherTheyAreAll() {
+        var keys = new JobOrder.Selection("default", "", "default", true);
+        nodes.run(new JobOrder(JobOrder.Kind.RESTORE, "kvrestore/undo/2:ab", false, backup, JobOrder.ANY_TIME, keys));
+        assertThat(RestoreClaim.Known.in(nodes.cluster.state.jobs()))
+                .isEqualTo(new RestoreClaim.Known(List.of(new RestoreClaim("undo:ab", "2")), true));
+
+        nodes.run(new JobOrder(JobOrder.Kind.RESTORE, "kvrestore/older/3", false, backup, JobOrder.ANY_TIME, keys));
+        assertThat(RestoreClaim.Known.in(nodes.cluster.state.jobs()).areAll()).isFalse();
+    }
+
+    @Test
+    void aListThatHasDroppedJobsMayLackAKvRestore() {
+        IntStream.range(0, 40).forEach(number -> nodes.run(JobOrder.backup("nightly-" + number)));
+
+        assertThat(RestoreClaim.Known.in(nodes.cluster.state.jobs()).areAll()).isFalse();
     }
 
     @Test
