@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.kvorum.crds.KVRestore;
-import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.crds.status.Condition;
+import dev.kvorum.operator.backups.plan.JobRequest;
 import dev.kvorum.operator.fake.Ground;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
@@ -87,8 +87,10 @@ class RestoresTest {
     void theNodesLearnThatANameWasGenerated() {
         demo.askRestore("");
         KVRestore restore = ground.api.get(KVRestore.class, "undo");
-        restore.getMetadata().setGenerateName("un");
+        restore.getMetadata().setGenerateName("undo-");
+        assertThat(Serialization.asJson(JobRequest.of(restore).order())).doesNotContain("generated");
 
+        restore.getMetadata().setName("undo-x7k2p");
         assertThat(Serialization.asJson(JobRequest.of(restore).order())).contains(":generated\"");
     }
 

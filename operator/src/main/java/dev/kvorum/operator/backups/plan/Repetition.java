@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Recognises a KVRestore that has been created again with the same name and spec, and would write old data over newer.
@@ -31,7 +32,8 @@ public record Repetition(JobRequest wish) {
      * a generated name twice, so the nodes need no record of one.
      */
     static String digest(KVRestore restore) {
-        if (restore.getMetadata().getGenerateName() != null) {
+        String prefix = restore.getMetadata().getGenerateName();
+        if (prefix != null && restore.getMetadata().getName().matches(Pattern.quote(prefix) + "[a-z0-9]{5}")) {
             return ":generated";
         }
         KVRestoreSpec spec = restore.getSpec();
@@ -91,8 +93,7 @@ public record Repetition(JobRequest wish) {
     private boolean repeats(String job) {
         return job.startsWith(JobRequest.OF_RESTORES + metadata().getName() + "/")
                 && !job.startsWith(JobRequest.jobName(wish.resource()))
-                && (!job.contains(":")
-                        || job.endsWith(digest((KVRestore) wish.resource())));
+                && (!job.contains(":") || job.endsWith(digest((KVRestore) wish.resource())));
     }
 
     private String marked() {

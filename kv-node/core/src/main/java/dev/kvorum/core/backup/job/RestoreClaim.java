@@ -35,7 +35,10 @@ public record RestoreClaim(String manifest, String uid) {
                     .map(Job::order)
                     .toList();
             return new Known(
-                    begun.stream().map(RestoreClaim::of).flatMap(Optional::stream).toList(),
+                    begun.stream()
+                            .map(RestoreClaim::of)
+                            .flatMap(Optional::stream)
+                            .toList(),
                     jobs.ended() == jobs.all().size() - jobs.unended().size()
                             && begun.stream().noneMatch(order -> order.name().matches("kvrestore/[^:]*")));
         }

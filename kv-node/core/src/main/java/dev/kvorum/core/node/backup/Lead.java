@@ -318,7 +318,8 @@ final class Lead {
                 lineage().ancestors(),
                 desk.state().featureLevel(),
                 desk.jobs().isPartial());
-        return new JobEffect.WriteManifest(number, heading, desk.state().buckets(), attempts, RestoreClaim.Known.in(desk.jobs()));
+        return new JobEffect.WriteManifest(
+                number, heading, desk.state().buckets(), attempts, RestoreClaim.Known.in(desk.jobs()));
     }
 
     /** The backup exists by now, so a listing that fails only puts the deletion off. */

@@ -15,8 +15,6 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.RestoreClaim;
-import java.util.List;
-import java.util.stream.IntStream;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.PointName;
@@ -26,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
