@@ -111,6 +111,7 @@ nav:
     - runbooks/KvorumCertificateEnds.md
     - runbooks/KvorumChangeLogBacklog.md
     - runbooks/KvorumChangeLogGap.md
+    - runbooks/KvorumClocksDiffer.md
     - runbooks/KvorumDegraded.md
     - runbooks/KvorumDiskFillsUp.md
     - runbooks/KvorumDiskFull.md

@@ -370,6 +370,26 @@ tests:
   - alertname: KvorumMessagesDropped
     eval_time: 15m
     exp_alerts: []
+- name: KvorumClocksDiffer fires
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_clock_offset_ms{namespace="shop", cluster="orders", pod="orders-zone-a-0", zone="zone-a"}', values: '-45000x60'}
+  alert_rule_test:
+  - alertname: KvorumClocksDiffer
+    eval_time: 2m
+    exp_alerts:
+    - exp_labels: {namespace: 'shop', cluster: 'orders', pod: 'orders-zone-a-0', zone: 'zone-a', severity: 'warning'}
+      exp_annotations:
+        summary: 'The clock of shop/orders-zone-a-0 differs from that of its cluster'
+        runbook_url: RUNBOOKS/KvorumClocksDiffer.md
+- name: KvorumClocksDiffer is silent
+  interval: 1m
+  input_series:
+  - {series: 'kvorum_clock_offset_ms{namespace="shop", cluster="orders", pod="orders-zone-a-0", zone="zone-a"}', values: '200x60'}
+  alert_rule_test:
+  - alertname: KvorumClocksDiffer
+    eval_time: 2m
+    exp_alerts: []
 - name: KvorumDnsFails fires
   interval: 1m
   input_series:

@@ -68,6 +68,7 @@ final class StandNodes implements NodeAdmin, UserAdmin {
                 true,
                 false,
                 null,
+                0,
                 Map.of(),
                 0,
                 jobs.keys(pod),

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     report it
  * @param full whether the node stores no writes, because its disk is full; older nodes do not say
  * @param slow why the node has stepped back, as text that follows its name; null if it has not
+ * @param clockOffsetSeconds how far its wall clock is ahead of the cluster's; negative if it is behind
  * @param settings the settings that the node can change while it runs, each with its value as text, or null for its
  *     default; empty from an old node, which can change none
  * @param featureLevel that of the cluster; 0 from an old node
@@ -53,6 +54,7 @@ public record NodeReport(
         @Nullable Boolean steady,
         boolean full,
         @Nullable String slow,
+        long clockOffsetSeconds,
         Map<String, @Nullable String> settings,
         int featureLevel,
         @Nullable KeysReport keys,
@@ -97,6 +99,7 @@ public record NodeReport(
                 && isSteady() == other.isSteady()
                 && full == other.full
                 && Objects.equals(slow, other.slow)
+                && clockOffsetSeconds == other.clockOffsetSeconds
                 && featureLevel == other.featureLevel
                 && Objects.equals(keys, other.keys)
                 && version.equals(other.version)
@@ -127,6 +130,7 @@ public record NodeReport(
                 steady,
                 full,
                 slow,
+                clockOffsetSeconds,
                 settings,
                 featureLevel,
                 keys,

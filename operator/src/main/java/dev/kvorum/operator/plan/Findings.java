@@ -11,6 +11,7 @@ import dev.kvorum.operator.observe.PodSeen;
 import dev.kvorum.operator.plan.health.Links;
 import dev.kvorum.operator.plan.health.Others;
 import dev.kvorum.operator.plan.health.Served;
+import dev.kvorum.operator.plan.health.WrongClocks;
 import dev.kvorum.operator.plan.reach.Reach;
 import dev.kvorum.operator.plan.replace.Replacement;
 import dev.kvorum.operator.plan.restore.RestoreCheck;
@@ -93,6 +94,7 @@ final class Findings {
         remarks.sayRolling();
         remarks.saySettings();
         remarks.findings.addAll(new VolumeGrowth(followed.seen(), desired.running()).findings(now));
+        WrongClocks.finding(followed.seen()).ifPresent(remarks.findings::add);
         Buckets.unlistedFinding(followed.seen()).ifPresent(remarks.findings::add);
         return Sleep.findings(followed.seen(), remarks.findings).toList();
     }

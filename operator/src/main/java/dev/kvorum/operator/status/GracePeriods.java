@@ -67,12 +67,14 @@ public final class GracePeriods {
             }
         });
         if (states.contains(State.UNAVAILABLE)
-                && remarks.stream().noneMatch(finding -> finding.type() == ConditionType.DEGRADED)) {
+                && remarks.stream()
+                        .noneMatch(finding ->
+                                finding.type() == ConditionType.DEGRADED && finding.reason() != Reason.CLOCKS_DIFFER)) {
             Finding cause = cause(plan, ring);
             if (lasting.contains(State.UNAVAILABLE)
                     || lasting.contains(State.UNAVAILABLE_WITH_READY_PODS)
                     || Served.is(seen.status(), ConditionType.DEGRADED, cause.reason())) {
-                remarks.add(new Finding(
+                remarks.addFirst(new Finding(
                         ConditionType.DEGRADED, cause.reason(), "the cluster is not available: " + cause.message()));
             }
         }

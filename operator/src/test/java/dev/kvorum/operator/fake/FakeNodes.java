@@ -117,6 +117,10 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
     }
 
     /** The node steps back, but still serves its clients. */
+    public void setClock(String address, long offsetSeconds) {
+        volume(address).clockOffsetSeconds = offsetSeconds;
+    }
+
     public void slowDisk(String address) {
         volume(address).slow = "has stepped back because its disk is slow";
         volume(address).isTooSlow = false;
@@ -197,6 +201,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
                         : Boolean.valueOf(!links.isIsolated(door.host()) && !volume.isTooSlow),
                 volume.isFull,
                 volume.slow,
+                volume.clockOffsetSeconds,
                 volume.settings,
                 keys.featureLevel(),
                 keys.report(door.host()),
@@ -460,6 +465,7 @@ public final class FakeNodes implements NodeAdmin, RingAdmin, NodeWatch {
         private boolean isFull;
         private @Nullable String slow;
         private boolean isTooSlow;
+        private long clockOffsetSeconds;
         private boolean isRetired;
         private final String pod;
         private @Nullable BootstrapDocument document;

@@ -250,6 +250,7 @@ class NodePollerTest {
                     true,
                     false,
                     null,
+                    0,
                     Map.of(),
                     0,
                     null,

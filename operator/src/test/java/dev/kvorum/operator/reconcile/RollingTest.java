@@ -70,6 +70,20 @@ class RollingTest {
     }
 
     @Test
+    void aWrongClockIsNamedAndHoldsUpNoRestart() {
+        Ground ground = Ground.ofThree().runUntilIdle();
+        List<String> before = ground.podUids();
+        ground.nodes.setClock(ground.address("demo-zone-c-0"), -45);
+
+        ground.runUntilIdle();
+        ground.assertCondition(ConditionType.DEGRADED, "ClocksDiffer", "demo-zone-c-0 is 45 s behind");
+
+        ground.apply("image: " + NEXT);
+        ground.runUntilIdle();
+        assertThat(ground.podUids()).doesNotContainAnyElementsOf(before);
+    }
+
+    @Test
     void aNodeThatIsTooSlowForClientsIsNamedKeepsItsVolumeAndHoldsUpOtherRestarts() {
         Ground ground = Ground.ofThree().runUntilIdle();
         String slow = "demo-zone-c-0";

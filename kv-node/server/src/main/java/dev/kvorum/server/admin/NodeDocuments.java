@@ -26,6 +26,7 @@ import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.RingJson;
 import dev.kvorum.server.keyring.Keyring;
 import dev.kvorum.server.keyring.LoadedKeys;
+import dev.kvorum.server.thread.Clock;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
@@ -66,6 +67,10 @@ final class NodeDocuments {
         json.name("steady").raw(Boolean.toString(node.isSteady() && trouble == null));
         if (slowness.cause() != null && slowness.stage() != Slowness.Stage.RECOVERING) {
             json.field("slow", slowness.reason());
+        }
+        long clockOffsetSeconds = (Clock.wallMs() - node.clusterMs()) / 1_000;
+        if (clockOffsetSeconds != 0) {
+            json.field("clockOffsetSeconds", clockOffsetSeconds);
         }
         if (node.isFull()) {
             json.name("full").raw("true");

@@ -33,6 +33,7 @@ public enum Reason {
     NO_LEADER("There has been no metadata leader for 10 s. Reads and writes continue, but cluster changes wait."),
     NODE_DOWN("A node of the ring is down."),
     NODE_SLOW("A node has stepped back, because its disk, CPU or network is much worse than those of the others."),
+    CLOCKS_DIFFER("A host's clock differs from the cluster's by a second or more."),
     NODE_GONE("A node is being replaced, or the message says what blocks its replacement."),
     NODE_FAILS("A node cannot start, or keeps crashing."),
     PODS_REFUSED("The API server refuses to create pods, for example because of a quota. Restarts wait."),
