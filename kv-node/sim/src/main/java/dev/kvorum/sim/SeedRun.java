@@ -79,6 +79,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private final boolean awaitsFounding;
     private final Clients clients;
     private final WildClocks clocks;
+    private final ClockChecker clockChecker;
     private final OnceClients once;
     private final LeaderRun led;
     private final @Nullable CacheClients caches;
@@ -121,11 +122,12 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
                 settings.world(), isNewest || aim != null ? healing.atNewestLevel() : healing, luck, trail, this);
         checker = new DotChecker(settings.world().factor(), this);
         clocks = new WildClocks(world, scenario, settings, luck.clocks());
+        clockChecker = new ClockChecker(clocks);
         clients = new Clients(
                 world,
                 world.isCrossSlot() ? settings.load().slower() : settings.load(),
                 luck.load(),
-                new Checkers(checker, new ClockChecker(clocks)),
+                new Checkers(checker, clockChecker),
                 seed);
         once = new OnceClients(world, this, luck.settings().split());
         led = leaderRun(drawn, luck.settings());
@@ -433,6 +435,23 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     @Override
     public void onUnsure(long clusterMs, long runsForMs) {
         clocks.onUnsure(clusterMs, runsForMs);
+    }
+
+    @Override
+    public void onTime(long clusterMs, boolean hasMedian) {
+        clocks.onUsed(clusterMs, hasMedian);
+    }
+
+    @Override
+    public void onJudged(Object request, long begunUs, long judgedByMs) {
+        if (clocks.hasMedianSince(begunUs)) {
+            clockChecker.onJudged(request, begunUs, judgedByMs, nowUs());
+        }
+    }
+
+    @Override
+    public boolean hasTimeFallen() {
+        return clocks.hasFallen();
     }
 
     @Override

@@ -3,7 +3,6 @@ package dev.kvorum.core.command;
 import dev.kvorum.core.redis.NotLoaded;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
-import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -48,7 +47,7 @@ final class LeaderKeys implements Draft.Keys {
         this.revision = times.revision();
         this.shownUpTo = times.shownUpTo();
         this.span = times.span();
-        this.nowMs = Hlc.millis(revision);
+        this.nowMs = times.nowMs();
     }
 
     /** The object before the request, even if it has expired. A run may have forgotten a page that it has read. */

@@ -72,24 +72,22 @@ public final class Programs {
      * The times of the shard.
      *
      * @param revision the shard's time for this request, above that of all earlier changes
+     * @param nowMs by which values expire
      * @param decidedHlc the time of the last decided round
      * @param shownUpTo no answer has named a chunk that was made after this time, so such a chunk may change in place
      * @param span null if the run must stay in the slot of its first key
      */
     public record Times(
             long revision,
+            long nowMs,
             long decidedHlc,
             long horizonMs,
             long shownUpTo,
             @Nullable Span span) {
 
-        public Times(long revision, long decidedHlc, long horizonMs, long shownUpTo) {
-            this(revision, decidedHlc, horizonMs, shownUpTo, null);
-        }
-
-        /** For a run that changes no chunk of an earlier run in place. */
-        public Times(long revision, long decidedHlc, long horizonMs) {
-            this(revision, decidedHlc, horizonMs, Long.MAX_VALUE);
+        /** For a run in one slot that changes no chunk of an earlier run in place. */
+        public Times(long revision, long nowMs, long decidedHlc, long horizonMs) {
+            this(revision, nowMs, decidedHlc, horizonMs, Long.MAX_VALUE, null);
         }
     }
 

@@ -64,9 +64,10 @@ final class ExpirySchedule {
         expiries.trim(mostBytes);
     }
 
-    /** The shard's time, which a wrong clock may have left ahead. It then runs at 15/16 of the clock. */
+    /** The time by which the shard's values expire. A shard's time that is ahead runs at 15/16 of the clock. */
     private long timeMs() {
-        return Math.max(here.wallMs(), decidedTimeMs + (here.nowMs() - decidedAtMs) * 15 / 16);
+        long shardTime = Hlc.plus(0, decidedTimeMs + (here.nowMs() - decidedAtMs) * 15 / 16);
+        return Math.max(here.wallMs(), Hlc.millis(here.expiryTime(shardTime)));
     }
 
     void onDecided(long time, List<StoredObject> objects) {
@@ -102,7 +103,7 @@ final class ExpirySchedule {
     void onRead(KeyState due, Optional<KvObject> found) {
         KeyState state = found.map(object -> KeyState.of(new StoredObject(due.key(), object), Long.MAX_VALUE))
                 .orElse(due);
-        if (state.expiresAtMs() == due.expiresAtMs()) {
+        if (state.revision() == due.revision()) {
             readsFromMs = here.nowMs() + RETRY_MS;
         }
         note(state);

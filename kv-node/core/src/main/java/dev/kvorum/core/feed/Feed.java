@@ -214,8 +214,8 @@ final class Feed {
 
     void look(Leading leading) {
         release(here.nowMs());
-        // A wrong clock may have left the shard's time ahead. A read that comes too early is repeated.
-        long timeMs = Math.max(here.wallMs(), Hlc.millis(time) + idleMs());
+        // The shard's time may be ahead. A read that comes too early is repeated.
+        long timeMs = Math.max(here.wallMs(), Hlc.millis(here.expiryTime(Hlc.plus(time, idleMs()))));
         reads.removeIf(OwnRead::isAnswered);
         if (here.nowMs() - polledMs > LEASE_MS || !leading.leads(shard)) {
             end();

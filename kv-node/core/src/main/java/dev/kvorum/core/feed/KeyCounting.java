@@ -55,7 +55,7 @@ final class KeyCounting implements Leading.Listener {
         }
         leading.flushAfterIntents(shard, time -> {
             if (time.isPresent()) {
-                ask(shard, question, Hlc.millis(time.getAsLong()), door);
+                ask(shard, question, Hlc.millis(here.expiryTime(time.getAsLong())), door);
             } else {
                 door.accept(Unanswered.UNAVAILABLE);
             }
@@ -80,6 +80,9 @@ final class KeyCounting implements Leading.Listener {
 
     /** A repeated question keeps its time, or a long scan would always be outdated by the expiries during it. */
     private void ask(int shard, CountKeys question, long shardMs, Consumer<Answer> door) {
+        if (open(shard, question.bucket()).isOutdated()) {
+            forget(shard);
+        }
         ShardCount count = open(shard, question.bucket());
         count.ask(question, question.sinceMs() == 0 ? shardMs : Math.min(shardMs, question.sinceMs()), door);
         if (count.hasQuestions()) {

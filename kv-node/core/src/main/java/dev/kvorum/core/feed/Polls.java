@@ -173,7 +173,7 @@ final class Polls {
             }
             // An expired value is left out, because its deletion follows. A first listing needs no tombstones.
             if (object != null
-                    && (object.newest(Hlc.millis(scan.flushed())) != null
+                    && (object.newest(Hlc.millis(here.expiryTime(scan.flushed()))) != null
                             || (state.expiresAtMs() == 0 && bookmark.after() > 0))) {
                 objects.add(new StoredObject(state.key(), object));
             }

@@ -48,6 +48,7 @@ final class ShardCount {
     private final List<CountPass> passes = new ArrayList<>(0);
     private final List<Waiting> waiting = new ArrayList<>(0);
     private long askedMs;
+    private long latestShardMs;
 
     ShardCount(LaneState here, int shard, Leading.OwnStore store, CountPasses turns) {
         this.here = here;
@@ -63,6 +64,11 @@ final class ShardCount {
         goOn();
     }
 
+    /** Whether the shard's time has gone back, so that the counts may lack keys that are live again. */
+    boolean isOutdated() {
+        return store.timeMs() < latestShardMs;
+    }
+
     boolean isAskedOften() {
         return here.nowMs() - askedMs < FREQUENT_MS;
     }
@@ -74,6 +80,7 @@ final class ShardCount {
     /** A scan that has counted values which are now hidden is dropped. The questions begin another if need be. */
     void onCleared(int bucket) {
         long shardMs = store.timeMs();
+        latestShardMs = Math.max(latestShardMs, shardMs);
         for (int database : CountPass.databasesOf(bucket).toArray()) {
             CountPass pass = passOf(database);
             if (pass != null) {
@@ -170,6 +177,7 @@ final class ShardCount {
             boolean takesAll = !Key.hasSlot(question.bucket()) && counts.isEmpty() && passes.isEmpty();
             int bucket = takesAll ? question.bucket() : Key.inDatabase(question.bucket(), database);
             pass = new CountPass(shard, bucket, question.slots(), store, here.nowMs());
+            latestShardMs = Math.max(latestShardMs, store.timeMs());
             passes.add(pass);
             turns.add(pass);
         }

@@ -167,8 +167,11 @@ public interface Leading {
          */
         boolean dropMark(int bucket, long upTo);
 
-        /** The shard's present time, by which its values expire. It never falls. */
+        /** The time by which the shard's values expire. It falls only after most clocks were ahead. */
         long timeMs();
+
+        /** The time of the shard's next revision. */
+        long revisionMs();
     }
 
     /** Null unless this node leads the shard, and has got a round decided. */
@@ -214,6 +217,9 @@ public interface Leading {
 
     /** The highest term that this node has promised as a replica of the shard. */
     Term promised(int shard);
+
+    /** The shard's time in this replica's journal; 0 if it has none. */
+    long journalTime(int shard);
 
     /** What has become of a forwarded write; null unless this node leads its shard, and can tell already. */
     LeaderMessage.@Nullable Verdict verdict(LeaderMessage.Inquiry inquiry);

@@ -40,6 +40,13 @@ public record PartialRound(Term term, long round, long published, byte[] changes
         return new PartialRound(term, round, published, changes);
     }
 
+    public long time() {
+        WireReader in = new WireReader(changes);
+        Term.read(in);
+        in.getVar();
+        return in.getLong();
+    }
+
     /** Shows the objects without decoding or copying them. */
     public void forEachObject(BiConsumer<Key, Supplier<KvObject>> visitor) {
         WireReader in = new WireReader(changes);

@@ -48,6 +48,7 @@ public final class ReplicationCodec {
     // in AgreementCodec, 50 to 63 in LeaderCodec, and 100 in WatchCodec.
     private static final int PROBE = 10;
     private static final int PROBE_ANSWER = 11;
+    private static final int PROBE_ANSWER_WITH_TIME = 49;
     private static final int NOT_HOME = 12;
     private static final int YIELD = 13;
     private static final int YIELDED = 14;
@@ -84,8 +85,7 @@ public final class ReplicationCodec {
             case Yielded yielded ->
                 begin(YIELDED, message, out).putVar(yielded.shard()).putVar(NO_NODES);
             case Probe probe -> writeState(begin(PROBE, message, out), probe.standing(), probe.pace(), probe.wallMs());
-            case ProbeAnswer answer ->
-                writeState(begin(PROBE_ANSWER, message, out), answer.standing(), answer.pace(), answer.wallMs());
+            case ProbeAnswer answer -> write(answer, out);
             case PageRequest request -> RepairCodec.write(request, out);
             case PageAnswer page -> RepairCodec.write(page, out);
             case Upkeep upkeep -> UpkeepCodec.write(upkeep, out);
@@ -151,6 +151,9 @@ public final class ReplicationCodec {
             case PROBE -> new Probe(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
             case PROBE_ANSWER ->
                 new ProbeAnswer(id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong());
+            case PROBE_ANSWER_WITH_TIME ->
+                new ProbeAnswer(
+                        id, in.getEnum(Standing.values()), in.getEnum(Pace.values()), in.getLong(), in.getLong());
             default -> AgreementCodec.read(kind, id, in);
         };
     }
@@ -188,6 +191,15 @@ public final class ReplicationCodec {
 
     private static WireWriter begin(int kind, ReplicationMessage message, WireWriter out) {
         return out.putByte(kind).putLong(message.id());
+    }
+
+    private static void write(ProbeAnswer answer, WireWriter out) {
+        boolean hasBoth = answer.usedMs() != 0;
+        begin(hasBoth ? PROBE_ANSWER_WITH_TIME : PROBE_ANSWER, answer, out);
+        writeState(out, answer.standing(), answer.pace(), answer.wallMs());
+        if (hasBoth) {
+            out.putLong(answer.usedMs());
+        }
     }
 
     private static void writeState(WireWriter out, Standing standing, Pace pace, long wallMs) {

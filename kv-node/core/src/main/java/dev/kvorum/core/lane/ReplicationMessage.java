@@ -298,10 +298,14 @@ public sealed interface ReplicationMessage {
     record Probe(long id, Standing standing, Pace pace, long wallMs) implements ReplicationMessage {}
 
     /**
-     * The answer to a {@link Probe}. Says whether the answering node may serve, whether it is steady, and which time it
-     * goes by: see {@code Clocks}.
+     * The answer to a {@link Probe}. Says whether the answering node may serve, whether it is steady, what its wall
+     * clock shows and which time it goes by: see {@code Clocks}. Below feature level 23 the latter is 0.
      */
-    record ProbeAnswer(long id, Standing standing, Pace pace, long wallMs) implements ReplicationMessage {}
+    record ProbeAnswer(long id, Standing standing, Pace pace, long wallMs, long usedMs) implements ReplicationMessage {
+        public ProbeAnswer(long id, Standing standing, Pace pace, long wallMs) {
+            this(id, standing, pace, wallMs, 0);
+        }
+    }
 
     /**
      * Asks for the next objects of a shard, to merge them into the sender's data. They begin behind the given key, or

@@ -82,9 +82,11 @@ final class BriefRuns {
     private void run(LeaderRequest job) {
         var times = new Programs.Times(
                 leadership.clock.nextTime(),
+                leadership.clock.expiryMs(),
                 journal.decidedTime(),
                 here.horizons.ms(leadership.shard),
-                replies.chunks.shownUpTo());
+                replies.chunks.shownUpTo(),
+                null);
         Effort effort = job.effort();
         effort.endWhen(here.deferrals::isOverdue);
         hidden = null;
@@ -102,7 +104,7 @@ final class BriefRuns {
         switch (run) {
             case Programs.Missing missing -> requests.load(job, missing.keys());
             case Programs.Done done when done.reply().equals(Effort.CROWDED) -> job.crowdOut();
-            case Programs.Done done -> onDone(job, done, times.revision());
+            case Programs.Done done -> onDone(job, done, times.nowMs());
         }
     }
 
@@ -128,7 +130,7 @@ final class BriefRuns {
         return locked != null;
     }
 
-    private void onDone(LeaderRequest job, Programs.Done done, long revision) {
+    private void onDone(LeaderRequest job, Programs.Done done, long nowMs) {
         if (!done.changed().isEmpty() && longRuns.blocks(job)) {
             return;
         }
@@ -138,7 +140,7 @@ final class BriefRuns {
         } else if (replies.chunks.forbid(job.key(), done.changed().keySet())) {
             job.answer(ChunkLeases.LEASED);
         } else {
-            switch (journal.offer(new Commit(job, done, revision))) {
+            switch (journal.offer(new Commit(job, done, nowMs))) {
                 case ShardJournal.Accepted _ -> {}
                 case ShardJournal.Wait.ROOM -> job.become(RequestState.ROOM);
                 case ShardJournal.Wait.RECORD_ROOM -> job.become(RequestState.RECORD_ROOM);
@@ -164,11 +166,11 @@ final class BriefRuns {
 
     private final class Commit extends RunOffer {
 
-        private final long revision;
+        private final long nowMs;
 
-        Commit(LeaderRequest job, Programs.Done done, long revision) {
+        Commit(LeaderRequest job, Programs.Done done, long nowMs) {
             super(job, done);
-            this.revision = revision;
+            this.nowMs = nowMs;
         }
 
         @Override
@@ -178,7 +180,7 @@ final class BriefRuns {
 
         @Override
         public void write() {
-            List<Notice> expired = here.audience.wantsEvents() ? ExpiryEvents.of(done, job::show, revision) : List.of();
+            List<Notice> expired = here.audience.wantsEvents() ? ExpiryEvents.of(done, job::show, nowMs) : List.of();
             replies.commit(job, done, expired, _ -> KvObject.ABSENT);
         }
     }

@@ -40,7 +40,12 @@ record LeaderStore(ShardJournal journal) implements Leading.OwnStore {
     }
 
     @Override
-    public long timeMs() {
+    public long revisionMs() {
         return Hlc.millis(journal.leadership.clock.nextTime());
+    }
+
+    @Override
+    public long timeMs() {
+        return Hlc.millis(journal.leadership.clock.nextExpiryTime());
     }
 }

@@ -217,6 +217,11 @@ public final class Leaders implements Leading {
     }
 
     @Override
+    public long journalTime(int shard) {
+        return promises.journalTime(shard);
+    }
+
+    @Override
     public @Nullable Verdict verdict(Inquiry inquiry) {
         Leader leader = byShard.get(here.ring().shardOf(inquiry.slot()));
         return leader == null ? null : leader.journal.completions.verdict(inquiry);

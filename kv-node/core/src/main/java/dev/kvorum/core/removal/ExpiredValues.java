@@ -12,6 +12,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayDeque;
 import java.util.TreeMap;
@@ -65,8 +66,10 @@ public final class ExpiredValues {
     }
 
     /** From when on the object's values take space in vain; {@link Long#MAX_VALUE} for never. */
-    private static long expiryMs(KvObject object) {
-        return object.valueBytes() == 0 ? Long.MAX_VALUE : object.deadSinceMs();
+    private long expiryMs(KvObject object) {
+        return object.valueBytes() == 0
+                ? Long.MAX_VALUE
+                : object.deadSinceMs(Hlc.leadMs(here.wallMs(), Hlc.millis(object.highestHlc())));
     }
 
     /** Sweeps get a head start. Where one succeeds, it removes the key without leaving a tombstone. */

@@ -14,6 +14,7 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
@@ -112,7 +113,7 @@ final class PageDeletion {
     }
 
     /** The links of an orphan list do not tell the sizes of their pages. */
-    private static Due due(Key key, Sibling value, List<PageId> links) {
+    private Due due(Key key, Sibling value, List<PageId> links) {
         long ownBytes = (long) key.bytes().length + value.value().length;
         long pageBytes = PagedTree.bytesInPages(value.value());
         if (!key.isHidden() && value.dueMs() == value.endMs()) {
@@ -123,7 +124,9 @@ final class PageDeletion {
                         .mapToInt(id -> id.isChunk() ? ChunkedString.CHUNK_BYTES / PAGE_BYTES : 1)
                         .sum()
                 : Math.clamp(4 * pageBytes / PAGE_BYTES, 1, PAGES_OF_HASH);
-        return new Due(value.dueMs(), key, pages, ownBytes + (long) pages * PAGE_BYTES);
+        // A hash that has just lost some of its fields goes behind the others.
+        long writtenMs = key.isHidden() ? 0 : Math.min(Hlc.millis(value.hlc()), here.wallMs());
+        return new Due(Math.max(value.dueMs(), writtenMs + 1), key, pages, ownBytes + (long) pages * PAGE_BYTES);
     }
 
     /** Whether this is a hash in a leader bucket that outlives some of its fields. A sweep cannot remove those. */

@@ -17,6 +17,7 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ public final class Removal {
         this.leading = leading;
         this.settling = settling;
         this.pages = new PageDeletion(here, leading);
-        this.steps = new Steps(here, objects, settling, fetching, this::answer);
+        this.steps = new Steps(here, objects, settling, fetching, leading, this::answer);
     }
 
     /**
@@ -93,9 +94,20 @@ public final class Removal {
 
     /** A replica that lacks this node's far horizon refuses one beyond it, so the next attempt has no lead. */
     private long leadMs(int shard) {
-        return plan(shard).lastFailure == Obstacle.CLOCK_BEHIND
-                ? 0
+        SweepPlan plan = plan(shard);
+        if (plan.lastFailure == Obstacle.CLOCK_BEHIND) {
+            return 0;
+        }
+        return plan.shardLeadMs != 0
+                ? plan.shardLeadMs
                 : here.horizons.sweepLeadMs(shard, here.wallMs(), removeAfterMs());
+    }
+
+    /** A greater lead, such as that of quorum buckets, would raise the shard's time with each sweep. */
+    private long shardLeadMs(int shard) {
+        Leading.OwnStore store = here.table().has(Feature.MEDIAN_CLOCK) ? leading.ownStore(shard) : null;
+        long shardMs = store == null ? 0 : store.revisionMs();
+        return Hlc.leadMs(here.wallMs(), shardMs) == 0 ? 0 : shardMs - here.wallMs();
     }
 
     private long removeAfterMs() {
@@ -125,6 +137,7 @@ public final class Removal {
         for (int shard : here.table().held()) {
             if (leads(shard)) {
                 SweepPlan plan = plan(shard);
+                plan.shardLeadMs = shardLeadMs(shard);
                 oldestMs = Math.min(oldestMs, plan.oldestDeathMs());
                 if (isDue(shard, horizonMs, found)
                         && (next < 0 || plan.begunMs() < plan(next).begunMs())) {

@@ -45,6 +45,9 @@ final class SweepPlan {
     @Nullable
     Obstacle lastFailure;
 
+    /** How far a wrong clock has left the time of the shard's leader ahead; 0 unless that is far. */
+    long shardLeadMs;
+
     SweepPlan(long restsUntilMs) {
         this.restsUntilMs = restsUntilMs;
     }

@@ -10,7 +10,7 @@ import dev.kvorum.core.version.Sibling;
  * What {@code WATCH} saw of a key. A program runs only if its watched keys are unchanged.
  *
  * @param digest of the object; in a leader bucket it changes with the revision, except in a hash with expiring fields
- * @param sinceMs later writes of the key have no timestamp before this time
+ * @param sinceMs later writes of the key have no timestamp before this time, nor do fields expire before it
  */
 public record Watched(Key key, long digest, boolean wasLive, long sinceMs) {
 
@@ -19,9 +19,10 @@ public record Watched(Key key, long digest, boolean wasLive, long sinceMs) {
     /** Notes the answer to a read of the key. */
     public static Watched of(Key key, ClientReply.Value read) {
         boolean isFromLeader = read.decidedHlc() != 0;
-        long sinceMs = isFromLeader ? Hlc.millis(read.decidedHlc()) : read.nowHlcMs();
+        boolean isLive = read.object().newest(read.nowHlcMs()) != null;
+        long writtenMs = isFromLeader ? Hlc.millis(read.decidedHlc()) : read.nowHlcMs();
         long digest = isFromLeader ? lastChangeOf(read.object()) : read.object().digest();
-        return new Watched(key, digest, read.object().newest(read.nowHlcMs()) != null, sinceMs);
+        return new Watched(key, digest, isLive, isLive ? Math.min(writtenMs, read.nowHlcMs()) : writtenMs);
     }
 
     /** Each request that finds expired fields gives their hash a new revision, so its digest would never hold. */

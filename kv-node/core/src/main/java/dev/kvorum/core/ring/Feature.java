@@ -122,6 +122,9 @@ public enum Feature {
     /** A restore may take one database, interrupts a backup, notes a partial source, and stays longer on record. */
     UNDO(23),
 
+    /** Values expire by the median of the clocks, also in a shard whose time is ahead. */
+    MEDIAN_CLOCK(23),
+
     /** A recovery by force skips the numbers that forgotten buckets and users may have had. */
     SKIPPED_NUMBERS(23),
     /** A bucket may be marked as created for a user, which keeps anonymous clients out of it. */

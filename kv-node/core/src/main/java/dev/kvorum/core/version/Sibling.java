@@ -57,11 +57,9 @@ public record Sibling(
         return hasExpiringFields() ? earlier(expiresAtMs, ExpiringHash.lastMs(value)) : expiresAtMs;
     }
 
-    /** When the value or a part of it next has to be removed; 0 for never. For fields that is after this write. */
+    /** When the value or a part of it next has to be removed; 0 for never. */
     public long dueMs() {
-        return hasExpiringFields()
-                ? earlier(endMs(), Math.max(ExpiringHash.firstMs(value), Hlc.millis(hlc) + 1))
-                : expiresAtMs;
+        return hasExpiringFields() ? earlier(expiresAtMs, ExpiringHash.firstMs(value)) : expiresAtMs;
     }
 
     public boolean hasExpiringFields() {

@@ -163,7 +163,8 @@ public final class MemoryRedis {
         hlc++;
         for (runs = 1; !missing.isEmpty(); runs++) {
             missing.forEach(key -> loaded.put(key, store.getOrDefault(key, KvObject.ABSENT)));
-            Programs.Run run = Programs.run(request, loaded::get, new Programs.Times(hlc, hlc - 1, 0), host, effort);
+            Programs.Run run = Programs.run(
+                    request, loaded::get, new Programs.Times(hlc, Hlc.millis(hlc), hlc - 1, 0), host, effort);
             if (run instanceof Programs.Done done) {
                 loads = loaded.size();
                 return done;

@@ -57,7 +57,7 @@ class ProgramsTest {
         List<Key> missing = ((Programs.Missing) Programs.run(
                         request,
                         store::get,
-                        new Programs.Times(hlc, 0, 0),
+                        new Programs.Times(hlc, Hlc.millis(hlc), 0, 0),
                         Host.of(BucketSettings.led("led")),
                         new Effort((_, _) -> true)))
                 .keys();
@@ -218,7 +218,7 @@ class ProgramsTest {
         var done = (Programs.Done) Programs.run(
                 sent(request),
                 this::object,
-                new Programs.Times(hlc, hlc - 1, horizonMs),
+                new Programs.Times(hlc, Hlc.millis(hlc), hlc - 1, horizonMs),
                 Host.of(BucketSettings.led("led")),
                 new Effort((_, _) -> true));
         store.putAll(done.changed());

@@ -9,6 +9,7 @@ import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 class ExpiringFieldsTest {
     private static final String VALUE = "x".repeat(200);
 
-    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED);
+    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED, Feature.MEDIAN_CLOCK);
     private final List<String> events = new ArrayList<>();
     private final FakeAudience audience = new FakeAudience(notice -> {
         if (notice instanceof Notice.Event event) {
@@ -83,18 +84,31 @@ class ExpiringFieldsTest {
         assertThat(stored().hasExpiringFields()).isFalse();
     }
 
-    /** The restart keeps the leader from removing the field by itself, so only the read can have kept the time. */
+    /** A successor goes on from that time. The restart keeps the leader from removing the field by itself. */
     @Test
-    void fieldThatAReadHasMissedStaysAwayUnderASlowerClock() {
+    void readThatMissesAFieldStoresItsTime() {
         call("HSET key stays 1");
-        call("HSETEX key EX 60 FIELDS 1 goes 1");
+        long endMs = nodes.nowMs() + 5_000;
+        call("HSETEX key PXAT " + endMs + " FIELDS 1 goes 1");
         nodes.run(2_000);
-        nodes.clocksAheadMs = 100_000;
         restart();
         assertThat(call("HGET key goes")).isEqualTo(Answer.NIL);
+        nodes.run(100);
+        assertThat(Hlc.millis(stored().hlc())).isGreaterThan(endMs);
+    }
+
+    @Test
+    void fieldsExpireOnTimeInAShardWhoseTimeIsAhead() {
+        nodes.clocksAheadMs = 86_400_000;
+        nodes.run(12_000);
+        call("HSET key stays 1");
         nodes.clocksAheadMs = 0;
-        restart();
-        assertThat(call("HGET key goes")).isEqualTo(Answer.NIL);
+        nodes.run(12_000);
+
+        call("HSETEX key PXAT " + (nodes.nowMs() + 1_000) + " FIELDS 1 goes 1");
+        assertThat(call("HEXISTS key goes")).isEqualTo(Answer.ONE);
+        nodes.run(3_000);
+        assertThat(stored().hasExpiringFields()).isFalse();
     }
 
     private void restart() {

@@ -43,7 +43,7 @@ class LeadersTest {
     private static final List<Key> KEYS =
             IntStream.range(0, 100).mapToObj(i -> key("k" + i)).toList();
 
-    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED);
+    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED, Feature.MEDIAN_CLOCK);
 
     private long increment(int node, Key key) {
         return nodes.number(nodes.submit(node, key, INCREMENT));
@@ -240,15 +240,22 @@ class LeadersTest {
     }
 
     @Test
-    void lockExpiresAfterAllClocksWereADayAhead() {
-        var lock = new Operation.Put(Kind.BYTES, "", new byte[1], new Expiry.After(1_000), new Condition.Absent());
+    void expiryIsRightAgainAfterAllClocksWereADayAheadAndRevisionsRise() {
         nodes.clocksAheadMs = 86_400_000;
         nodes.run(12_000);
-        assertThat(Hlc.millis(nodes.reply(nodes.submit(0, KEY, lock)).revision()))
-                .isGreaterThan(86_400_000);
+        long revision = nodes.reply(nodes.submit(
+                        0,
+                        KEY,
+                        new Operation.Put(Kind.BYTES, "", new byte[1], new Expiry.After(1_000), new Condition.None())))
+                .revision();
+        assertThat(Hlc.millis(revision)).isGreaterThan(86_400_000);
+        nodes.run(1_100);
+        assertThat(nodes.reply(nodes.submit(0, KEY, READ)).failure()).isNull();
         nodes.clocksAheadMs = 0;
         nodes.run(12_000);
-        assertThat(nodes.reply(nodes.submit(0, KEY, lock))).isInstanceOf(ClientReply.Written.class);
+        var lock = new Operation.Put(
+                Kind.BYTES, "", new byte[1], new Expiry.At(nodes.nowMs() + 1_000), new Condition.Absent());
+        assertThat(nodes.reply(nodes.submit(0, KEY, lock)).revision()).isGreaterThan(revision);
         nodes.run(900);
         assertThat(nodes.reply(nodes.submit(0, KEY, lock))).isInstanceOf(ClientReply.ConditionFailed.class);
         nodes.run(200);

@@ -18,6 +18,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Hlc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -183,18 +184,14 @@ class ListingsTest {
     }
 
     @Test
-    void keyThatAListingHasLeftOutStaysExpiredUnderASlowerClock() {
-        exec("SET lock 1 PX 20000");
-        nodes.run(1_000);
-        nodes.clocksAheadMs = 30_000;
-        nodes.run(2_000);
-        assertThat(names(exec("KEYS *"))).isEmpty();
+    void listingThatLeavesOutAnExpiredKeyStoresItsTimeForASuccessorWithASlowerClock() {
+        long endMs = nodes.nowMs() + 20_000;
+        exec("SET lock 1 PXAT " + endMs);
+        nodes.run(21_000);
 
-        nodes.clocksAheadMs = 0;
-        IntStream.range(0, 3).forEach(nodes::kill);
-        IntStream.range(0, 3).forEach(nodes::start);
-        nodes.run(3_000);
-        assertThat(exec("EXISTS lock")).isEqualTo(Answer.ZERO);
+        assertThat(names(exec("KEYS *"))).isEmpty();
+        assertThat(IntStream.range(0, 8).mapToLong(nodes.leaders(1)::journalTime))
+                .anyMatch(time -> Hlc.millis(time) > endMs);
     }
 
     @Test

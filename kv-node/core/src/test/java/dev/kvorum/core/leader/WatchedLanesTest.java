@@ -17,6 +17,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Hlc;
@@ -36,7 +37,7 @@ class WatchedLanesTest {
     private static final Selection PREFIX = Selection.ofPrefix(0, new byte[] {'k'});
     private static final int DOOR = 2;
 
-    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED);
+    private final ThreeLanes nodes = new ThreeLanes(ThreeLanes.LED, Feature.MEDIAN_CLOCK);
     private final List<Client> clients = new ArrayList<>();
     private final List<Consumer<WatchMessage.Answer>> askers = new ArrayList<>();
     private long nowMs;
@@ -223,7 +224,9 @@ class WatchedLanesTest {
         run(5_000);
         putMany(1, new Expiry.After(2_000));
         Client client = watch(PREFIX, null);
-        assertThat(client.keys.values()).singleElement().matches(object -> object.deadSinceMs() > nowMs + 30_000);
+        assertThat(client.keys.values())
+                .singleElement()
+                .matches(object -> Hlc.millis(object.highestHlc()) > nowMs + 30_000);
         run(2_500);
         assertThat(client.keys).isEmpty();
     }

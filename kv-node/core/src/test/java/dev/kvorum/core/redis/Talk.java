@@ -56,8 +56,8 @@ public record Talk(MemoryRedis redis) {
             return redis.store.getOrDefault(key, KvObject.ABSENT);
         };
         Host host = Host.of(BucketSettings.led("redis"));
-        var done = (Programs.Done)
-                Programs.run(request, load, new Programs.Times(now, now - 1, 0), host, new Effort((_, _) -> true));
+        var done = (Programs.Done) Programs.run(
+                request, load, new Programs.Times(now, Hlc.millis(now), now - 1, 0), host, new Effort((_, _) -> true));
         assertThat(MemoryRedis.answer(done.reply())).isNotInstanceOf(Answer.Failure.class);
         return (int) loaded.stream().distinct().count() - 1;
     }

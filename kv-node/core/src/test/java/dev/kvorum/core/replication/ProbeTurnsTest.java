@@ -84,14 +84,14 @@ class ProbeTurnsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 2})
-    void allLanesFollowAClockThatIsSetAheadWithinARound(int peer) {
+    @ValueSource(ints = {30_000, -30_000})
+    void allLanesFollowClocksThatAreSetWithinTwoRounds(int byMs) {
         meet(Feature.KNOWN_LEVEL);
-        wallOffsetsMs[peer] = 30_000;
-        run(110);
+        Arrays.fill(wallOffsetsMs, byMs);
+        run(220);
         assertThat(lanes[SELF])
                 .extracting(lane -> lane.clocks().clusterMs(nowMs))
-                .containsOnly(nowMs + 30_000);
+                .allSatisfy(clusterMs -> assertThat(clusterMs).isBetween(nowMs + byMs - 20, nowMs + byMs + 20));
     }
 
     @ParameterizedTest

@@ -126,7 +126,8 @@ final class EventStream {
                         .ask(
                                 ask.poll(),
                                 answer -> loop.runOnContext(guard.handler(here -> onAnswer(ask.id(), answer))));
-            case WatchEffect.Changed(var objects) -> objects.forEach(each -> events.change(each, wish.values()));
+            case WatchEffect.Changed(var objects) ->
+                objects.forEach(each -> events.change(each, wish.values(), all.node.clusterMs()));
             case WatchEffect.Progress(WatchCursor cursor) ->
                 events.progress(cursor.text(ring().clusterId(), wish.selection()));
             case WatchEffect.Reset() -> events.reset();

@@ -22,14 +22,14 @@ final class Events {
     }
 
     /** The revision is a string, because JavaScript's numbers have too few digits for it. */
-    void change(StoredObject stored, ValueText.Form values) {
+    void change(StoredObject stored, ValueText.Form values, long clusterMs) {
         JsonText json = new JsonText().beginObject();
         ValueText.key(stored.key().bytes(), json);
         json.field("revision", Long.toString(stored.object().highestHlc()));
         Sibling value = stored.object().newest(0);
         if (value != null) {
             json.field("etag", Etag.of(stored.object().digest())).field("contentType", ContentTypes.shown(value));
-            values.field(value, Hlc.millis(value.hlc()), json);
+            values.field(value, Math.min(Hlc.millis(value.hlc()), clusterMs), json);
             if (value.expiresAtMs() != 0) {
                 json.field("expiresAtMs", value.expiresAtMs());
             }

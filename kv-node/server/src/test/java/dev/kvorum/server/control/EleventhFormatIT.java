@@ -64,7 +64,7 @@ class EleventhFormatIT {
             var call = new Operation.Call(Words.of(command), List.of(key), true, Grant.ALL);
             var request = new ClientRequest(key, call, new Levels(1, 1, Durability.FSYNC, 1), null, 0, 1_000);
             long revision = Hlc.next(nowMs, 0);
-            var times = new Programs.Times(revision, revision, 0);
+            var times = new Programs.Times(revision, Hlc.millis(revision), revision, 0);
             Programs.Done done = SampleVolumes.run(storage, request, times, Host.of(bucket));
             return ((ClientReply.Answered) done.reply()).answer();
         }

@@ -71,7 +71,7 @@ class FifthFormatIT {
     @Test
     void leaderBucketKeepsItsSettingsItsObjectAndItsReceipt() {
         long revision = object(LED).highestHlc();
-        var times = new Programs.Times(revision + 1, revision, 0);
+        var times = new Programs.Times(revision + 1, Hlc.millis(revision + 1), revision, 0);
         var retry = SampleVolumes.run(storage, request(LED, "first", ADD), times, Host.PLAIN);
 
         assertThat(Objects.requireNonNull(new FoundingDocument(storage).load())

@@ -99,7 +99,7 @@ class SixthFormatIT {
 
     private String run(ClientRequest request) {
         long revision = SampleVolumes.object(storage, request.key()).highestHlc();
-        var times = new Programs.Times(revision + 1, revision, 0);
+        var times = new Programs.Times(revision + 1, Hlc.millis(revision + 1), revision, 0);
         Host host = Host.of(settings(request.key().baseBucket()));
         var done = SampleVolumes.run(storage, request, times, host);
         return text(((ClientReply.Answered) done.reply()).answer());

@@ -134,7 +134,7 @@ public final class MapRequests implements Requests {
         var done = (Programs.Done) Programs.run(
                 request,
                 key -> objects.getOrDefault(key, KvObject.ABSENT),
-                new Programs.Times(lastHlc, 0, 0, Long.MAX_VALUE, span),
+                new Programs.Times(lastHlc, Hlc.millis(lastHlc), 0, 0, Long.MAX_VALUE, span),
                 Host.of(BucketSettings.led("default")),
                 new Effort((_, _) -> true));
         objects.putAll(done.changed());

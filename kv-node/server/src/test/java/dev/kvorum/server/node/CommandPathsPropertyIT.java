@@ -391,7 +391,7 @@ class CommandPathsPropertyIT {
             var done = (Programs.Done) Programs.run(
                     request,
                     key -> objects.getOrDefault(key, KvObject.ABSENT),
-                    new Programs.Times(revision, 0, 0, Long.MAX_VALUE, span),
+                    new Programs.Times(revision, Hlc.millis(revision), 0, 0, Long.MAX_VALUE, span),
                     this,
                     new Effort((_, _) -> true));
             hlc = revision;

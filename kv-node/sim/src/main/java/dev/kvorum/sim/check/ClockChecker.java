@@ -57,10 +57,10 @@ public final class ClockChecker {
     /** Called when a client gets an answer. */
     public void onReply(Attempt attempt, ClientReply reply, long nowUs) {
         switch (reply) {
-            case ClientReply.Value value -> requireJudged(attempt, value.nowHlcMs(), nowUs);
+            case ClientReply.Value value -> onJudged(attempt, attempt.startedUs(), value.nowHlcMs(), nowUs);
             case ClientReply.Ran _, ClientReply.Answered _, ClientReply.Participated _ -> {}
-            case ClientReply.Written written -> requireJudged(attempt, written.nowHlcMs(), nowUs);
-            case ClientReply.ConditionFailed failed -> requireJudged(attempt, failed.nowHlcMs(), nowUs);
+            case ClientReply.Written written -> onJudged(attempt, attempt.startedUs(), written.nowHlcMs(), nowUs);
+            case ClientReply.ConditionFailed failed -> onJudged(attempt, attempt.startedUs(), failed.nowHlcMs(), nowUs);
             case ClientReply.Failed failed ->
                 Violation.unless(
                         failed.code() != ErrorCode.BAD_REQUEST
@@ -76,14 +76,15 @@ public final class ClockChecker {
     public void onWritten(Attempt attempt, Sibling written, long nowUs) {
         if (attempt.request().operation() instanceof Operation.Put put
                 && put.expiry() instanceof Expiry.After(long ttlMs)) {
-            long errorMs = errorMs(attempt, written.expiresAtMs() - ttlMs, nowUs);
+            long errorMs = errorMs(attempt.startedUs(), written.expiresAtMs() - ttlMs, nowUs);
             Violation.unless(errorMs <= 0, "I17: the value of %s expires %s ms too late", attempt, errorMs);
             Violation.unless(errorMs >= 0, "I17: the value of %s expires %s ms too soon", attempt, -errorMs);
         }
     }
 
-    private void requireJudged(Attempt attempt, long judgedByMs, long nowUs) {
-        long errorMs = errorMs(attempt, judgedByMs, nowUs);
+    /** Called with the time by which a request's values have counted as live. */
+    public void onJudged(Object attempt, long startedUs, long judgedByMs, long nowUs) {
+        long errorMs = errorMs(startedUs, judgedByMs, nowUs);
         Violation.unless(
                 errorMs <= 0,
                 "I17: %s was judged by a time %s ms ahead, at which living values are gone and held locks are free",
@@ -97,9 +98,9 @@ public final class ClockChecker {
     }
 
     /** How far this time is after (or, if negative, before) those that a node may use for the request; else 0. */
-    private long errorMs(Attempt attempt, long usedMs, long nowUs) {
-        long leastMs = terms.trueMs(attempt.startedUs()) - terms.toleranceMs();
+    private long errorMs(long startedUs, long usedMs, long nowUs) {
+        long leastMs = terms.trueMs(startedUs) - terms.toleranceMs();
         long mostMs = terms.trueMs(nowUs) + terms.toleranceMs();
-        return terms.isTimeKnownSince(attempt.startedUs()) ? usedMs - Math.clamp(usedMs, leastMs, mostMs) : 0;
+        return terms.isTimeKnownSince(startedUs) ? usedMs - Math.clamp(usedMs, leastMs, mostMs) : 0;
     }
 }

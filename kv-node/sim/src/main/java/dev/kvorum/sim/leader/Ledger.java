@@ -13,6 +13,7 @@ import dev.kvorum.sim.engine.Violation;
 import dev.kvorum.sim.linear.Access;
 import dev.kvorum.sim.linear.Call;
 import dev.kvorum.sim.linear.Linearizability;
+import dev.kvorum.sim.world.Witness;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,7 +43,10 @@ final class Ledger {
     /** Likewise for each key, the latest time in ms at which an answer has said that it was written. */
     private final Map<Key, TreeMap<Long, Long>> writtenMs = new HashMap<>();
 
-    Ledger(List<Key> keys, int majority) {
+    private final Witness witness;
+
+    Ledger(List<Key> keys, int majority, Witness witness) {
+        this.witness = witness;
         this.keys = keys;
         keys.forEach(key -> bySlot.putIfAbsent(key.slot(), new Decisions(key.slot(), majority)));
     }
@@ -112,8 +116,14 @@ final class Ledger {
                 Violation.unless(revision > before, "L3: the revision of %s is not above %d", errand, before);
             }
             long beforeMs = hear(writtenMs.computeIfAbsent(key, _ -> new TreeMap<>()), errand, written.nowHlcMs());
-            Violation.unless(written.nowHlcMs() >= beforeMs, "L3: the time of %s has fallen for %s", key, errand);
+            Violation.unless(
+                    written.nowHlcMs() >= beforeMs || witness.hasTimeFallen(),
+                    "L3: the time of %s has fallen for %s",
+                    key,
+                    errand);
+            witness.onJudged(errand, errand.begunUs, written.nowHlcMs());
         } else if (answer.reply() instanceof ClientReply.Value value) {
+            witness.onJudged(errand, errand.begunUs, value.nowHlcMs());
             Violation.unless(
                     Errand.text(value.object().latest()) == null
                             || value.object().newest(value.nowHlcMs()) != null,

@@ -45,7 +45,7 @@ final class Ledgers {
     List<Ledger> replenished() {
         long nowUs = world.schedule().nowUs();
         if (open().size() < wanted && excusedUntilUs(fresh()) <= nowUs) {
-            open.add(new Open(new Ledger(fresh(), world.settings().factor() / 2 + 1), nowUs));
+            open.add(new Open(new Ledger(fresh(), world.settings().factor() / 2 + 1, world.witness()), nowUs));
             opened++;
         }
         return open();

@@ -1,6 +1,7 @@
 package dev.kvorum.sim.swarm;
 
 import dev.kvorum.core.lane.state.Clocks;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.check.ClockChecker;
@@ -14,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes clocks wrong by days and years, in both directions, from the start of a run or by jumps. Knows from that when
+ * Makes clocks wrong by seconds, days and years, in both directions, from the start of a run or by jumps. Knows from that when
  * the cluster must go by the true time.
  */
 public final class WildClocks implements ClockChecker.Terms {
@@ -25,6 +26,15 @@ public final class WildClocks implements ClockChecker.Terms {
     private static final long FOLLOWING_US = 13_000_000;
 
     private static final long FOLLOWED_US = 2_000_000;
+
+    /** How far a minority of wrong clocks may move an expiry. */
+    private static final long MINORITY_MS = 1_000;
+
+    /** A little less than what a shard's time may be ahead of its leader's clock, and still count. */
+    private static final long FALL_MS = 400;
+
+    /** After the feature level has risen, a lane needs the answers of a majority to leave the furthest clock. */
+    private static final long RISE_US = 1_000_000;
 
     /** Whose clocks go wild. */
     private enum Reach {
@@ -40,6 +50,13 @@ public final class WildClocks implements ClockChecker.Terms {
     private final Blows blows;
     private final Reach reach;
     private final List<Node> wild = new ArrayList<>();
+
+    /** Whether a minority's errors may be below a minute, and all other clocks never jump. */
+    private boolean isSubtle;
+
+    private long latestUsedMs;
+    private boolean hasFallen;
+    private long medianSinceUs;
 
     /** The virtual time after which every node could know the true time. */
     private long unknownUntilUs = -1;
@@ -79,6 +96,10 @@ public final class WildClocks implements ClockChecker.Terms {
             while (wild.size() > count) {
                 wild.remove(dice.below(wild.size()));
             }
+            isSubtle = beginsWithMedian() && dice.chance(500);
+            if (isSubtle) {
+                world.nodes().forEach(node -> node.clock().keep());
+            }
         } else {
             unknownUntilUs = Long.MAX_VALUE;
         }
@@ -88,12 +109,16 @@ public final class WildClocks implements ClockChecker.Terms {
         blows.repeat(dice.of(500, 3_000, 15_000), this::strike);
     }
 
+    private boolean beginsWithMedian() {
+        return world.healing().has(Feature.MEDIAN_CLOCK) && world.healing().agreementFromMs() == 0;
+    }
+
     private void strike() {
         set(dice.chance(400) ? wild : List.of(dice.pick(wild)), dice.chance(300) ? 0 : errorMs());
     }
 
     private long errorMs() {
-        long mostMs = DAY_MS * dice.of(1, 30, 365, 30 * 365);
+        long mostMs = isSubtle ? dice.of(4_000, 60_000, 120_000) : DAY_MS * dice.of(1, 30, 365, 30 * 365);
         return dice.of(-1, 1) * dice.between(mostMs / 2, mostMs);
     }
 
@@ -137,6 +162,25 @@ public final class WildClocks implements ClockChecker.Terms {
         }
     }
 
+    /** Called at each tick of a lane that serves requests. */
+    public void onUsed(long clusterMs, boolean hasMedian) {
+        if (!hasMedian) {
+            medianSinceUs = world.schedule().nowUs() + RISE_US;
+        }
+        latestUsedMs = Math.max(latestUsedMs, clusterMs);
+        hasFallen |= clusterMs < latestUsedMs - FALL_MS;
+    }
+
+    /** Whether all lanes have been at feature level 23 since this virtual time. */
+    public boolean hasMedianSince(long us) {
+        return us > medianSinceUs;
+    }
+
+    /** Whether a lane has gone by an earlier time than one had before, so that expired values may be live again. */
+    public boolean hasFallen() {
+        return hasFallen;
+    }
+
     private boolean isTrue(long clusterMs) {
         return Math.abs(clusterMs - trueMs(world.schedule().nowUs())) <= toleranceMs();
     }
@@ -156,7 +200,7 @@ public final class WildClocks implements ClockChecker.Terms {
         return WallClock.trueMs(us / 1_000);
     }
 
-    /** Includes the length of the run so far, because a report of a clock may have been on its way for that long. */
+    /** Below feature level 23 it includes the length of the run, because a starting node may believe a late report. */
     @Override
     public long toleranceMs() {
         long nowMs = world.schedule().nowMs();
@@ -164,7 +208,7 @@ public final class WildClocks implements ClockChecker.Terms {
         for (Node node : world.nodes()) {
             mostMs = Math.max(mostMs, node.clock().mostErrorMs(nowMs));
         }
-        return mostMs + nowMs;
+        return mostMs + (beginsWithMedian() ? MINORITY_MS : nowMs);
     }
 
     @Override

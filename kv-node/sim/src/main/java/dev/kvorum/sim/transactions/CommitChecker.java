@@ -114,7 +114,8 @@ public final class CommitChecker {
     private void onPrepare(Attempt attempt, TransactionMessage.Prepare prepare) {
         long lagMs = GUESS_MS + (attempt.lockingUs.last() - attempt.lockingUs.first()) / 1_000;
         require(
-                Hlc.plus(prepare.time(), lagMs) > attempt.lockTimes.getOrDefault(prepare.stamp(), 0L),
+                Hlc.plus(prepare.time(), lagMs) > attempt.lockTimes.getOrDefault(prepare.stamp(), 0L)
+                        || world.witness().hasTimeFallen(),
                 prepare.attempt(),
                 "T17: %s has run before the time of a participant");
         attempt.runTime = prepare.time();

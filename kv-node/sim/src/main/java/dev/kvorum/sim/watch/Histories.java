@@ -126,6 +126,10 @@ public final class Histories {
         return state != null && state.decidedUs > us;
     }
 
+    boolean hasTimeFallen() {
+        return world.witness().hasTimeFallen();
+    }
+
     /** A single replica may show a round that its disk has skipped, before it has stored the objects. */
     boolean areWhole() {
         return world.settings().factor() > 1;

@@ -65,10 +65,13 @@ final class Mirror {
         return state.newest(0) != null && state.newest(Long.MAX_VALUE) == null;
     }
 
-    /** Clients write only short expiries, so in the end no such value is left. */
+    /** Clients write only short expiries, so in the end no such value is left, unless clocks were ahead then. */
     boolean hasLastState(Key key) {
         KvObject last = histories.since(key, Long.MAX_VALUE).getFirst();
-        return last.newest(Long.MAX_VALUE) == null ? !values.containsKey(key) : Objects.equals(last, values.get(key));
+        boolean hasLast = Objects.equals(last, values.get(key));
+        return last.newest(Long.MAX_VALUE) == null
+                ? !values.containsKey(key) || (hasLast && histories.hasTimeFallen())
+                : hasLast;
     }
 
     List<Key> keys() {

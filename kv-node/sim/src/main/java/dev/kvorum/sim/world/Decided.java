@@ -39,6 +39,7 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
                 && feature != Feature.PAGE_COPIES
                 && feature != Feature.COMMON_KEYS
                 && feature != Feature.CLEARING
+                && feature != Feature.MEDIAN_CLOCK
                 && !state.features().contains(feature));
         return new ReplicationInput.RingChanged(
                 ring,

@@ -221,7 +221,8 @@ public record Healing(
     EnumSet<Feature> featuresAt(long decision, long nowMs) {
         EnumSet<Feature> known = EnumSet.copyOf(features);
         known.removeIf(feature -> feature == Feature.STREAMS && decision < streamsFrom);
-        known.removeIf(feature -> feature == Feature.SLOT_AGREEMENT && nowMs < agreementFromMs);
+        known.removeIf(feature ->
+                (feature == Feature.SLOT_AGREEMENT || feature == Feature.MEDIAN_CLOCK) && nowMs < agreementFromMs);
         return known;
     }
 

@@ -151,6 +151,14 @@ public final class Loop implements LaneLoop.Shell {
             background.onClients(node.nowMs(), sample);
         }
         step(new ReplicationInput.Tick(node.wallMs()));
+        for (LaneMachine machine : data.machines()) {
+            if (!machine.clocks().isInDoubt(node.nowMs())) {
+                world.witness()
+                        .onTime(
+                                machine.clocks().clusterMs(node.nowMs()),
+                                machine.clocks().followsMedian());
+            }
+        }
         OutlierShell outliers = node.outliers();
         if (outliers != null) {
             outliers.onLate(node.nowMs() - tickDueMs);

@@ -16,6 +16,7 @@ public final class WallClock {
     private long leastOffsetMs;
     private long wildMs;
     private long mostWildMs;
+    private boolean isKept;
 
     private WallClock(long offsetMs, int driftPerMillion) {
         this.offsetMs = offsetMs;
@@ -65,7 +66,15 @@ public final class WallClock {
         return STARTED_MS + nowMs;
     }
 
+    /** From now on this clock does not {@link #jump}. */
+    public void keep() {
+        isKept = true;
+    }
+
     public void jump(long byMs) {
+        if (isKept) {
+            return;
+        }
         offsetMs += byMs;
         mostOffsetMs = Math.max(mostOffsetMs, offsetMs);
         leastOffsetMs = Math.min(leastOffsetMs, offsetMs);

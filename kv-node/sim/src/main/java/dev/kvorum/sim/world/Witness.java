@@ -38,6 +38,17 @@ public interface Witness {
     /** Called around each step of a lane that is not sure of the cluster's time, with the time that it goes by. */
     default void onUnsure(long clusterMs, long runsForMs) {}
 
+    /** Called at each tick of a lane that holds no requests back for its clock, with the time that it goes by. */
+    default void onTime(long clusterMs, boolean hasMedian) {}
+
+    /** Called when a client of a leader bucket hears by which time its request was judged. */
+    default void onJudged(Object request, long begunUs, long judgedByMs) {}
+
+    /** Whether the cluster's clock has gone back, or its nodes have disagreed about it. */
+    default boolean hasTimeFallen() {
+        return false;
+    }
+
     /** Called when a process has made its lanes, before their first input. */
     default void onLanesMade(Node node) {}
 

@@ -360,7 +360,7 @@ public final class World extends SimulatedWorld {
         return leastTaskUs;
     }
 
-    Witness witness() {
+    public Witness witness() {
         return witness;
     }
 

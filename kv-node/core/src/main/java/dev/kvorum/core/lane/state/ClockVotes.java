@@ -10,10 +10,14 @@ final class ClockVotes {
     private int size;
 
     void add(ClockReading clock) {
+        add(clock.offsetMs());
+    }
+
+    void add(long offsetMs) {
         if (size == offsetsMs.length) {
             offsetsMs = Arrays.copyOf(offsetsMs, 2 * size);
         }
-        offsetsMs[size++] = clock.offsetMs();
+        offsetsMs[size++] = offsetMs;
     }
 
     int size() {
@@ -29,16 +33,28 @@ final class ClockVotes {
         return offsetsMs[Objects.checkIndex((size - 1) / 2, size)];
     }
 
-    int near(long offsetMs) {
+    /** The latest time that more than half of this many nodes have reached; the earliest of all if too few vote. */
+    long reachedMs(int nodes) {
+        Arrays.sort(offsetsMs, 0, size);
+        return size > nodes / 2 ? offsetsMs[size - 1 - nodes / 2] : Long.MIN_VALUE;
+    }
+
+    /** The earliest time that more than half of this many nodes have not passed; the latest of all if too few vote. */
+    long unpassedMs(int nodes) {
+        Arrays.sort(offsetsMs, 0, size);
+        return size > nodes / 2 ? offsetsMs[nodes / 2] : Long.MAX_VALUE;
+    }
+
+    int near(long offsetMs, int withinMs) {
         int near = 0;
         for (int vote = 0; vote < size; vote++) {
-            near += ClockReading.areNear(offsetsMs[vote], offsetMs) ? 1 : 0;
+            near += Math.abs(offsetsMs[vote] - offsetMs) <= withinMs ? 1 : 0;
         }
         return near;
     }
 
     /** Whether more than half of this many nodes vote for about the same time. That time is {@link #medianMs}. */
-    boolean hasMajority(int nodes) {
-        return 2 * size() > nodes && 2 * near(medianMs()) > nodes;
+    boolean hasMajority(int nodes, int withinMs) {
+        return 2 * size() > nodes && 2 * near(medianMs(), withinMs) > nodes;
     }
 }

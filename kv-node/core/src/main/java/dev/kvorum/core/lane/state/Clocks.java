@@ -1,20 +1,21 @@
 package dev.kvorum.core.lane.state;
 
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster's clock as this node sees it, by which expiry is set and judged and writes are stamped. It runs on the
- * monotonic clock, and follows only wall clocks that are within a minute of it. So a wall clock that jumps far, this
- * node's included, changes nothing until a majority of the nodes have shown the new time for ten seconds. A process
- * that starts has no time to go on from, and takes that of its peers.
+ * monotonic clock, and moves only as far as most of the nodes' wall clocks are certainly ahead or behind. So it settles
+ * on their median, and a minority of wrong clocks changes nothing. A move of more than a minute also needs those clocks
+ * to have agreed for ten seconds. A process that starts has no time to go on from, and takes that of its peers.
  *
- * <p>Of the wall clocks within that minute, all nodes follow the one that is furthest ahead, and keep following the
- * last report of a node that is gone, until it is retired. Suppose each node stamped writes with its own clock. A home
+ * <p>Quorum buckets need all nodes to go by the same time. Suppose each node stamped writes with its own clock. A home
  * dies and leaves a write on its disk. Its successor, whose clock is behind, acknowledges a newer write. When the first
  * node returns, clients would be shown its older write.
  */
@@ -26,7 +27,8 @@ public final class Clocks {
     /** How long after its start, or after meeting a peer, a process waits for a second clock that confirms its time. */
     public static final int DOUBT_MS = 2_000;
 
-    private static final int FORGET_EVERY_MS = 500;
+    /** An update looks at all peers, and all of them keep reporting. */
+    private static final int UPDATE_EVERY_MS = 50;
 
     private static final class Peer {
         /** The peer's wall clock. */
@@ -35,6 +37,9 @@ public final class Clocks {
         /** The time that the peer goes by; null while it is not sure. */
         @Nullable
         ClockReading used;
+
+        /** Otherwise {@link #used} may be its wall clock, and off by a minute. */
+        boolean tellsUsed;
 
         boolean hasAnswered;
 
@@ -46,15 +51,14 @@ public final class Clocks {
     private final Map<NodeId, Peer> peers = new LinkedHashMap<>();
     private @Nullable ClockReading own;
 
-    /** The clock that the cluster's time follows, while all agree and that time is steady; otherwise null. */
-    private @Nullable ClockReading followed;
-
     private int ringNodes = Integer.MAX_VALUE;
     private Predicate<NodeId> isInRing = node -> true;
     private boolean isSure;
     private boolean isConfirmed;
+    private boolean areCalm;
+    private boolean followsFurthest;
     private long doubtsUntilMs = Long.MIN_VALUE;
-    private long nextForgetMs = Long.MIN_VALUE;
+    private long nextUpdateMs = Long.MIN_VALUE;
 
     /** The cluster's time minus the monotonic clock. */
     private volatile long offsetMs;
@@ -74,6 +78,10 @@ public final class Clocks {
         return isSure;
     }
 
+    public boolean followsMedian() {
+        return !followsFurthest;
+    }
+
     /** Whether requests should wait, because no second clock confirms the time yet and one may soon report. */
     public boolean isInDoubt(long nowMs) {
         return !isSure && !isConfirmed && nowMs < doubtsUntilMs;
@@ -81,13 +89,18 @@ public final class Clocks {
 
     /** Whether the time is settled, so that rare reports of the peers' clocks are enough. */
     boolean areCalm() {
-        return isSure && allAgree();
+        return areCalm;
     }
 
     void onRing(long nowMs, int nodes, Predicate<NodeId> contains) {
         isInRing = contains;
         ringNodes = nodes;
         update(nowMs);
+    }
+
+    /** Below feature level 23, all nodes go by the furthest clock within a minute, as those of 0.4.0 do. */
+    void onFeatures(Predicate<Feature> has) {
+        followsFurthest = !has.test(Feature.MEDIAN_CLOCK);
     }
 
     /** Takes this node's wall clock, at each tick. */
@@ -97,51 +110,43 @@ public final class Clocks {
             own = new ClockReading(nowMs, wallMs);
             doubtsUntilMs = nowMs + DOUBT_MS;
         }
-        own.read(nowMs, wallMs);
-        forgetRetired(nowMs);
-        if (!own.isNear(offsetMs) && hearsNearClock(nowMs)) {
-            // A late report looks like a clock that was set back. So peers alone take the time back only slowly.
-            long formerMs = offsetMs;
-            offsetMs = formerMs - 1;
-        }
-        onReport(own, nowMs);
+        boolean hasStepped = own.read(nowMs, wallMs);
+        own.bound(nowMs);
+        onReport(nowMs, hasStepped);
     }
 
-    /** Takes a peer's wall clock. The time in transit is ignored, so the clock is slightly underestimated. */
+    /** Takes a peer's wall clock. */
     void onProbe(NodeId from, long nowMs, long wallMs) {
-        Peer peer = peer(from, nowMs, wallMs);
-        peer.shown.read(nowMs, wallMs);
-        onReport(peer.shown, nowMs);
+        onReport(nowMs, peer(from, nowMs, wallMs).shown.read(nowMs, wallMs));
     }
 
-    /** Takes what {@link #answerMs} returned on a peer. */
-    void onAnswer(NodeId from, long nowMs, long usedMs) {
-        Peer peer = usedMs == UNSURE ? peers.get(from) : peer(from, nowMs, usedMs);
+    /**
+     * Takes what {@link #answerMs} returned on a peer.
+     *
+     * @param usedMs the time that the peer goes by; 0 if it does not tell
+     * @param askedMs the probe was not sent before this time; negative if none is known
+     */
+    void onAnswer(NodeId from, long askedMs, long nowMs, long wallMs, long usedMs) {
+        Peer peer = wallMs == UNSURE ? peers.get(from) : peer(from, nowMs, wallMs);
         if (peer == null) {
             return;
         }
         peer.hasAnswered = true;
-        peer.used = usedMs == UNSURE ? null : new ClockReading(nowMs, usedMs);
-        if (usedMs != UNSURE && peer.shown.isNear(usedMs - nowMs)) {
-            peer.shown.read(nowMs, usedMs);
+        peer.used = wallMs == UNSURE ? null : new ClockReading(nowMs, usedMs == 0 ? wallMs : usedMs);
+        peer.tellsUsed = usedMs != 0;
+        boolean hasStepped = false;
+        if (wallMs != UNSURE && peer.shown.isNear(wallMs - nowMs)) {
+            hasStepped = peer.shown.read(nowMs, wallMs);
+            if (askedMs >= 0) {
+                peer.shown.bound(askedMs);
+            }
         }
-        onReport(peer.shown, nowMs);
+        onReport(nowMs, hasStepped);
     }
 
-    /** An update looks at all peers, and all of them keep reporting. So reports that cannot matter skip it. */
-    private void onReport(ClockReading clock, long nowMs) {
-        boolean isBehind = clock.isNear(offsetMs) && clock.offsetMs() <= offsetMs;
-        if (followed == null || followed.offsetMs() != offsetMs || !isBehind) {
+    private void onReport(long nowMs, boolean hasStepped) {
+        if (hasStepped || !isSure || nowMs >= nextUpdateMs) {
             update(nowMs);
-        }
-    }
-
-    /** Later processes never hear a retired node. If its clock led, they would refuse the sweeps of those that did. */
-    private void forgetRetired(long nowMs) {
-        if (nowMs >= nextForgetMs) {
-            nextForgetMs = nowMs + FORGET_EVERY_MS;
-            followed = null;
-            peers.entrySet().removeIf(peer -> !peer.getValue().shown.isFresh(nowMs) && !isInRing.test(peer.getKey()));
         }
     }
 
@@ -175,28 +180,16 @@ public final class Clocks {
         return Objects.requireNonNull(own);
     }
 
-    private boolean hearsNearClock(long nowMs) {
-        for (Peer peer : peers.values()) {
-            if (peer.shown.isFresh(nowMs) && peer.shown.isNear(offsetMs)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     private void update(long nowMs) {
         if (own == null) {
             return;
         }
-        followed = null;
-        if (!isSure) {
-            findFirstTime(nowMs);
-        } else if (allAgree()) {
-            long formerMs = offsetMs;
-            ClockReading furthest = follow(offsetMs);
-            followed = offsetMs == formerMs ? furthest : null;
+        nextUpdateMs = nowMs + UPDATE_EVERY_MS;
+        peers.entrySet().removeIf(peer -> !peer.getValue().shown.isFresh(nowMs) && !isInRing.test(peer.getKey()));
+        if (isSure) {
+            follow(nowMs, allAgree() ? offsetMs : agreedMs(nowMs));
         } else {
-            follow(agreedMs(nowMs));
+            findFirstTime(nowMs);
         }
     }
 
@@ -209,19 +202,42 @@ public final class Clocks {
         return own().isNear(offsetMs);
     }
 
-    /** Goes by the clock that is furthest ahead among those near {@code agreedMs}, and returns it. */
-    private ClockReading follow(long agreedMs) {
-        ClockReading furthest = own();
-        long goesOnMs = ClockReading.areNear(offsetMs, agreedMs) ? offsetMs : agreedMs;
-        long aheadMs = own().isNear(agreedMs) ? own().offsetMs() : goesOnMs;
+    /** Moves into the range that a majority of the clocks allow. Only those near {@code agreedMs} vote. */
+    private void follow(long nowMs, long agreedMs) {
+        var least = new ClockVotes();
+        var most = new ClockVotes();
+        long furthestUsedMs = Long.MIN_VALUE;
+        if (own().isNear(agreedMs)) {
+            least.add(own());
+            most.add(own());
+        }
         for (Peer peer : peers.values()) {
-            if (peer.shown.isNear(agreedMs) && peer.shown.offsetMs() > aheadMs) {
-                furthest = peer.shown;
-                aheadMs = furthest.offsetMs();
+            if (peer.shown.isFresh(nowMs) && peer.shown.isNear(agreedMs)) {
+                least.add(peer.shown);
+                most.add(peer.shown.maxOffsetMs(nowMs));
+            }
+            if (peer.tellsUsed && peer.used != null && peer.used.isFresh(nowMs) && peer.used.isNear(agreedMs)) {
+                furthestUsedMs = Math.max(furthestUsedMs, peer.used.offsetMs());
             }
         }
-        offsetMs = aheadMs;
-        return furthest;
+        long minMs = least.reachedMs(nodes(least));
+        long maxMs = most.unpassedMs(nodes(least));
+        long nextMs = ClockReading.areNear(offsetMs, agreedMs) ? offsetMs : agreedMs;
+        // The range is wide if the number of nodes is even, or a node is away. All must still choose the same time.
+        if (maxMs != Long.MAX_VALUE && furthestUsedMs > nextMs + ClockReading.STEP_MS) {
+            nextMs = furthestUsedMs;
+        }
+        nextMs = Math.clamp(nextMs, minMs, maxMs);
+        areCalm = allAgree() && minMs >= nextMs - ClockReading.STEP_MS;
+        offsetMs = followsFurthest ? Math.max(nextMs, furthestMs(agreedMs)) : nextMs;
+    }
+
+    private long furthestMs(long agreedMs) {
+        return Stream.concat(Stream.of(own()), peers.values().stream().map(peer -> peer.shown))
+                .filter(clock -> clock.isNear(agreedMs))
+                .mapToLong(ClockReading::offsetMs)
+                .max()
+                .orElse(Long.MIN_VALUE);
     }
 
     /**
@@ -238,13 +254,13 @@ public final class Clocks {
                 steady.add(peer.shown);
             }
         }
-        if (steady.hasMajority(nodes(steady))) {
+        if (steady.hasMajority(nodes(steady), ClockReading.NEAR_MS)) {
             return steady.medianMs();
         }
         ClockVotes used = usedByPeers(nowMs);
         // Answers that waited through a pause of this process look like an earlier time, so that needs the own clock.
-        boolean follows =
-                used.hasMajority(nodes(used)) && (used.medianMs() > offsetMs || own().isNear(used.medianMs()));
+        boolean follows = used.hasMajority(nodes(used), ClockReading.NEAR_MS)
+                && (used.medianMs() > offsetMs || own().isNear(used.medianMs()));
         return follows ? used.medianMs() : offsetMs;
     }
 
@@ -255,17 +271,18 @@ public final class Clocks {
         ClockVotes answered = firstVotes(nowMs, peer -> peer.hasAnswered);
         ClockVotes used = usedByPeers(nowMs);
         boolean hasHeardAll = answered.size() >= ringNodes;
-        if (answered.hasMajority(nodes(answered)) || (hasHeardAll && used.size() == 0)) {
-            follow(answered.medianMs());
+        if (answered.hasMajority(nodes(answered), ClockReading.SAME_MS) || (hasHeardAll && used.size() == 0)) {
+            offsetMs = answered.medianMs();
             isSure = true;
         } else if (used.size() > 0) {
-            // A node of release 0.1.0 answers with its wall clock even if that is wrong, so wait for further answers.
-            follow(used.medianMs());
-            isSure = hasHeardAll || own().isNear(offsetMs) || nowMs >= doubtsUntilMs;
-        } else {
-            follow(heard.size() == 0 ? offsetMs : heard.medianMs());
+            // Below feature level 23 a peer answers with its wall clock, so wait for further answers.
+            offsetMs = used.medianMs();
+            boolean isOwn = Math.abs(own().offsetMs() - offsetMs) <= ClockReading.SAME_MS;
+            isSure = hasHeardAll || isOwn || nowMs >= doubtsUntilMs;
+        } else if (heard.size() > 0) {
+            offsetMs = heard.medianMs();
         }
-        isConfirmed = heard.near(offsetMs) >= 2;
+        isConfirmed = heard.near(offsetMs, ClockReading.SAME_MS) >= 2;
     }
 
     private ClockVotes firstVotes(long nowMs, Predicate<Peer> counts) {

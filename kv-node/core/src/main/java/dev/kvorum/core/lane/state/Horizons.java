@@ -44,17 +44,17 @@ public final class Horizons {
      * them. That lead shrinks after an hour without a sweep, so such tombstones are kept for at most half an hour.
      */
     public long sweepLeadMs(int shard, long wallMs, long keepMs) {
-        long leadMs = leadMs(shard, wallMs);
+        long leadMs = leadMs(shard, 0, wallMs);
         return leadMs == 0 ? 0 : leadMs + Math.max(0, keepMs - Hlc.LEAD_STEP_MS / 2);
     }
 
     /** Whether the timestamps that the shard's writes get now have reached {@code horizonMs}. */
-    public boolean hasPassed(int shard, long wallMs, long horizonMs) {
-        return wallMs + leadMs(shard, wallMs) >= horizonMs;
+    public boolean hasPassed(int shard, long shardTime, long wallMs, long horizonMs) {
+        return wallMs + leadMs(shard, shardTime, wallMs) >= horizonMs;
     }
 
-    private long leadMs(int shard, long wallMs) {
-        return Hlc.leadMs(wallMs, Hlc.millis(leastHlc(shard)));
+    private long leadMs(int shard, long shardTime, long wallMs) {
+        return Hlc.leadMs(wallMs, Hlc.millis(Math.max(shardTime, leastHlc(shard))));
     }
 
     /**

@@ -249,6 +249,16 @@ public final class LaneState implements ShardOutlook, Host {
     }
 
     /**
+     * The time by which values expire in a shard that has reached this time (rule 9). A small lead may be a difference
+     * between the nodes, and counts, so that time does not fall with a change of leader. A wrong clock has left any other.
+     */
+    public long expiryTime(long shardTime) {
+        return Hlc.millis(shardTime) > wallMs() + ClockReading.SAME_MS && table().has(Feature.MEDIAN_CLOCK)
+                ? Hlc.next(wallMs(), -1)
+                : shardTime;
+    }
+
+    /**
      * A new timestamp of the lane's clock, later than {@code above} and all that the lane has issued. Timestamps far
      * ahead of the cluster's clock are left out: they come from a wrong clock, and would spread to every key.
      */
@@ -393,6 +403,7 @@ public final class LaneState implements ShardOutlook, Host {
     public void becomeTable(Table next) {
         Table former = table;
         table = next;
+        clocks.onFeatures(next::has);
         clocks.onRing(nowMs, next.ring().nodes().size(), node -> next.ring().node(node) != null);
         homes.resize(next.ring().shards());
         hashes.onRingChanged();

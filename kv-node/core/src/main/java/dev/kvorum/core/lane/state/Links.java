@@ -158,7 +158,10 @@ public final class Links {
         peer(from).probedMs = here.nowMs();
         here.clocks.onProbe(from, here.nowMs(), probe.wallMs());
         become(from, probe.standing(), probe.pace());
-        here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), here.clocks.answerMs(here.nowMs())));
+        long wallMs = here.clocks.answerMs(here.nowMs());
+        boolean tellsBoth = here.hasRing() && here.table().has(Feature.MEDIAN_CLOCK);
+        long usedMs = tellsBoth ? here.wallMs() : 0;
+        here.send(from, new ProbeAnswer(probe.id(), here.standing(), here.pace(), wallMs, usedMs));
         if (here.isDiskFull()) {
             // A refusal, because older releases could not read another field in the answer. They ignore this one.
             here.send(from, new Refused(probe.id(), Refused.Reason.STORAGE_FULL, null));
@@ -179,10 +182,12 @@ public final class Links {
 
     public void onProbeAnswer(NodeId from, ProbeAnswer answer) {
         pulse.onHeard(from, here.nowMs());
+        long askedMs = -1;
         if (answer.id() >= peer(from).timedId) {
+            askedMs = peer(from).timedSinceMs;
             peer(from).timedSinceMs = -1;
         }
-        here.clocks.onAnswer(from, here.nowMs(), answer.wallMs());
+        here.clocks.onAnswer(from, askedMs, here.nowMs(), answer.wallMs(), answer.usedMs());
         become(from, answer.standing(), answer.pace());
     }
 
@@ -225,7 +230,7 @@ public final class Links {
         }
     }
 
-    /** Peers follow the wall clock that is furthest ahead, so they must not wait for the lane's turn to see a step. */
+    /** A step may move the cluster's clock, so peers must not wait for the lane's turn to see it. */
     private void noticeClockStep(long nowMs) {
         long formerMs = wallOffsetMs;
         wallOffsetMs = here.clocks.ownMs(nowMs) - nowMs;

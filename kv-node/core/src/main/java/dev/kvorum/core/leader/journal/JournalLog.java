@@ -129,6 +129,10 @@ final class JournalLog {
     }
 
     /** Joins the rounds. A page has either an object or patches in the result. */
+    long time() {
+        return parts.isEmpty() ? base.time() : parts.getLast().time();
+    }
+
     Journal whole() {
         if (parts.isEmpty()) {
             return base;

@@ -121,6 +121,11 @@ public final class Promises {
         return shard == null ? Term.NONE : shard.kept.promised;
     }
 
+    public long journalTime(int number) {
+        Shard shard = byShard.get(number);
+        return shard == null ? 0 : shard.kept.log.time();
+    }
+
     /** Whether this replica's journal has a mark, or has had one a moment ago. */
     public boolean hasMarks(int number) {
         Shard shard = byShard.get(number);

@@ -3,7 +3,10 @@ package dev.kvorum.core.leader.journal;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.version.Hlc;
 
-/** The time of one shard, from which its leader draws the revisions (rule 9). */
+/**
+ * The time of one shard, from which its leader draws the revisions (rule 9). Values expire by the same time, unless a
+ * wrong clock has left it ahead: revisions must rise, while expiry goes back with the cluster's clock.
+ */
 public final class ShardClock {
 
     /** A shard that is further behind another goes on from that one's time. */
@@ -16,6 +19,7 @@ public final class ShardClock {
     private long ownTime;
 
     private long timedMs;
+    private long expiryTime;
 
     ShardClock(LaneState here, int shard) {
         this.here = here;
@@ -36,11 +40,12 @@ public final class ShardClock {
     }
 
     /**
-     * Rule T17: reaches another shard's time. After a small step it waits there for its own. If it ran on at once, two
+     * Rule T17: reaches another shard's expiry time. After a small step it waits there for its own. If it ran on at once, two
      * shards would drive each other ahead by the rounding of their clocks.
      */
     public void follow(long timestamp) {
         nextTime();
+        expiryTime = Math.max(expiryTime, here.expiryTime(timestamp));
         if (timestamp > Hlc.plus(ownTime, MAX_BEHIND_MS)) {
             reach(timestamp);
         }
@@ -49,13 +54,25 @@ public final class ShardClock {
 
     /**
      * Rule 9: advances the shard's time, and returns it. If a wrong clock has left it ahead, it runs on a little slower
-     * than the clock. Were it to stand still, no lock would expire until the clock had caught up.
+     * than the clock. Were it to stand still, no horizon could pass its tombstones.
      */
     public long nextTime() {
         ownTime += Hlc.plus(0, here.nowMs() - timedMs) / 16 * 15;
         timedMs = here.nowMs();
         ownTime = Hlc.next(here.wallMs(), Math.max(ownTime, here.horizons.leastHlc(shard)));
         time = Math.max(ownTime, time + 1);
+        expiryTime = Math.max(here.expiryTime(time), here.expiryTime(expiryTime));
         return time;
+    }
+
+    /** Advances the shard's time, and returns the timestamp by which values expire. */
+    public long nextExpiryTime() {
+        nextTime();
+        return expiryTime;
+    }
+
+    /** The time by which values expire at the last revision drawn. */
+    public long expiryMs() {
+        return Hlc.millis(expiryTime);
     }
 }

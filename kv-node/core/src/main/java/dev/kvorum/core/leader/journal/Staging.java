@@ -7,7 +7,6 @@ import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.redis.tree.PagedTree;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.Dot;
-import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
@@ -93,7 +92,7 @@ public final class Staging {
             long revision = leadership.clock.nextTime();
             chunks.add(new PageId(name, chunks.size()));
             change(anchor.hidden(chunks.getLast().name()), object(revision, "", 0, cut.remove()));
-            change(anchor, object(revision, "", Hlc.millis(revision) + ANCHOR_MS, PagedTree.linking(chunks)));
+            change(anchor, object(revision, "", leadership.clock.expiryMs() + ANCHOR_MS, PagedTree.linking(chunks)));
             cutMore();
         }
         return isAllCut && cut.isEmpty();

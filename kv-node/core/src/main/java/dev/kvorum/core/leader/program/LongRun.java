@@ -120,7 +120,10 @@ public final class LongRun extends WorkerHost implements WorkerTask {
         this.marks = journal.marks.latest();
         // It changes no earlier chunk in place, because a read may name that before the run ends.
         this.times = new Programs.Times(
-                leadership.clock.nextTime(), journal.decidedTime(), here.horizons.ms(leadership.shard));
+                leadership.clock.nextTime(),
+                leadership.clock.expiryMs(),
+                journal.decidedTime(),
+                here.horizons.ms(leadership.shard));
         this.cursors = cursors;
         this.memoryBytes = bounds.memoryBytes();
         this.effort = new Effort(this::fits, bounds);
@@ -172,7 +175,7 @@ public final class LongRun extends WorkerHost implements WorkerTask {
             growth = Growth.SHRINKS;
         }
         if (has(Need.FIND_EXPIRED)) {
-            expired = ExpiryEvents.of(done, this::load, times.revision());
+            expired = ExpiryEvents.of(done, this::load, times.nowMs());
         }
     }
 

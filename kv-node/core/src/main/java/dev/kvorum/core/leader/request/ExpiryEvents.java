@@ -5,7 +5,6 @@ import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
-import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.ArrayList;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExpiryEvents {
     private ExpiryEvents() {}
 
-    public static List<Notice> of(Programs.Done done, Function<Key, @Nullable KvObject> loaded, long revision) {
+    public static List<Notice> of(Programs.Done done, Function<Key, @Nullable KvObject> loaded, long nowMs) {
         List<Notice> events = new ArrayList<>();
         done.changed().forEach((key, after) -> {
             KvObject before = key.isHidden() ? null : loaded.apply(key);
@@ -26,7 +25,7 @@ public final class ExpiryEvents {
             if (former == null || ClearMarks.isCleared(former)) {
                 return;
             }
-            boolean hasEnded = !former.isLive(Hlc.millis(revision));
+            boolean hasEnded = !former.isLive(nowMs);
             if (hasEnded && former.endMs() == former.expiresAtMs()) {
                 events.add(new Notice.Event('x', "expired", key));
             } else if (hasEnded) {

@@ -408,7 +408,7 @@ final class Attempt {
 
         private void write(PageCopy copy) {
             LockedKeys.Part part = keys.partOf(copy.wanted.target());
-            ask(part, new WritePages(id, part.stamp, copy.takeToWrite(leadership.clock.nextTime())), reply -> {
+            ask(part, new WritePages(id, part.stamp, copy.takeToWrite(leadership.clock.nextExpiryTime())), reply -> {
                 if (reply instanceof ClientReply.Participated(Done _, Achieved _)) {
                     goOn();
                 } else {
@@ -484,7 +484,7 @@ final class Attempt {
         private void prepare(LockedKeys.Part part, Map<Key, KvObject> changes) {
             Growth growth = changes.isEmpty() ? Growth.READS : run.growth;
             awaited++;
-            ask(part, new Prepare(id, part.stamp, run.time(), growth, kept != null, changes), this::onReply);
+            ask(part, new Prepare(id, part.stamp, run.time, growth, kept != null, changes), this::onReply);
         }
 
         private void onReply(ClientReply reply) {

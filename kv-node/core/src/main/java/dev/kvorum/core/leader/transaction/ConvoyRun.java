@@ -67,6 +67,9 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
     /** The keys that it has taken for absent, and the pages that it has lacked. */
     final Set<Key> missing = new LinkedHashSet<>();
 
+    /** The time by which values have expired for the last member. */
+    final long time;
+
     Growth growth = Growth.READS;
 
     /** Whether it has stopped for lack of time on the event loop, or of memory. */
@@ -102,16 +105,24 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
         this.guesses = new Guesses(answers);
         this.memoryBytes = allowance.memoryBytes;
         this.findsExpired = here.audience.wantsEvents();
-        long firstRevision = leadership.clock.nextTime();
+        // A participant's revisions may be ahead of this shard's.
+        long firstRevision = Math.max(leadership.clock.nextTime(), keys.highestRevision + 1);
         for (LeaderRequest job : jobs) {
             var span = new Span(
                     unique(here), firstRevision, keys::horizonMs, guesses, changes.keySet(), keys.listed, keys.copies);
             var effort = new Effort(this::fits, allowance.bounds);
             effort.repeat(job.effort());
             job.keep(effort);
-            var times = new Programs.Times(leadership.clock.nextTime(), 0, 0, Long.MAX_VALUE, span);
+            var times = new Programs.Times(
+                    Math.max(leadership.clock.nextTime(), firstRevision + members.size() + 1),
+                    leadership.clock.expiryMs(),
+                    0,
+                    0,
+                    Long.MAX_VALUE,
+                    span);
             members.add(new Member(job.request(), times, effort));
         }
+        this.time = leadership.clock.nextExpiryTime();
     }
 
     /** A random negative number, which names new pages. */
@@ -126,11 +137,6 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
 
     boolean hasGuessedAnswers() {
         return answers != null && answers.hasGuessed();
-    }
-
-    /** The time at which the last member has run. */
-    long time() {
-        return members.getLast().times.revision();
     }
 
     /** Whether the results count, now that the missing keys are locked (rule T3). */
@@ -213,7 +219,7 @@ final class ConvoyRun extends WorkerHost implements WorkerTask {
             growth =
                     own.use() == DiskUse.CONSUMES && !has(Feature.CONSUMER_ALLOWANCE) ? Growth.GROWS : growth.plus(own);
         }
-        List<Notice> expired = findsExpired ? ExpiryEvents.of(done, this::known, member.times.revision()) : List.of();
+        List<Notice> expired = findsExpired ? ExpiryEvents.of(done, this::known, member.times.nowMs()) : List.of();
         ClientReply reply = UndeclaredKeys.addTo(member.request, done.reply(), undeclared);
         results.add(new Result(reply, expired));
         resultBytes += reply.heapBytes();

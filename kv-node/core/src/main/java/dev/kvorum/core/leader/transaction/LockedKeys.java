@@ -91,6 +91,7 @@ final class LockedKeys {
     final ListedKeys listed;
     final PageCopies copies;
     long bytes;
+    long highestRevision;
 
     /** The part of {@link #bytes} that listed names take. */
     long listedBytes;
@@ -199,7 +200,7 @@ final class LockedKeys {
     }
 
     private void want(Collection<Key> keys) {
-        begunTime = leadership.clock.nextTime();
+        begunTime = leadership.clock.nextExpiryTime();
         latestTime = begunTime;
         for (Key key : keys) {
             Part part = partToAsk(ring.shardOf(key.slot()));
@@ -254,6 +255,7 @@ final class LockedKeys {
         latestTime = Math.max(latestTime, locked.time());
         for (int at = 0; at < locked.objects().size(); at++) {
             objects.put(part.wanted.get(at), locked.objects().get(at));
+            highestRevision = Math.max(highestRevision, locked.objects().get(at).highestHlc());
             bytes += locked.objects().get(at).aboutBytes();
             withheldBytes += Renewal.withheldBytes(locked.objects().get(at));
         }

@@ -258,8 +258,8 @@ final class Participant {
             branch.pinnedBytes += job.keys.bytes();
             job.keys.moveTo(branch.pinned);
         }
-        job.answerAtOnce(
-                new Locked(branch.stamp, leadership.clock.nextTime(), here.horizons.ms(leadership.shard), objects));
+        job.answerAtOnce(new Locked(
+                branch.stamp, leadership.clock.nextExpiryTime(), here.horizons.ms(leadership.shard), objects));
     }
 
     /** Rule T19. It answers only when the round is decided, which paces the coordinator. */
@@ -636,7 +636,7 @@ final class Participant {
 
         private boolean hasExpiredString() {
             return !withheld.isEmpty()
-                    && WithheldStrings.anyHasExpired(withheld, Hlc.millis(leadership.clock.nextTime()));
+                    && WithheldStrings.anyHasExpired(withheld, Hlc.millis(leadership.clock.nextExpiryTime()));
         }
 
         @Override

@@ -92,7 +92,7 @@ final class RangeReads {
             return;
         }
         leadership.clock.follow(list.time());
-        long time = leadership.clock.nextTime();
+        long time = leadership.clock.nextExpiryTime();
         Key from = list.from();
         TreeMap<Key, KvObject> held = new TreeMap<>();
         for (Held one : journal.keys.loaded(list.filter()::hasInRange)) {

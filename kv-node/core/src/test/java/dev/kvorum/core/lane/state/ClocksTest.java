@@ -25,7 +25,7 @@ class ClocksTest {
         long suspendedMs;
         boolean isCutOff;
 
-        /** Whether it answers a probe with its wall clock, as release 0.1.0 does. */
+        /** Whether it answers a probe with only one time, as below feature level 23. */
         boolean isOld;
 
         void start() {
@@ -45,7 +45,8 @@ class ClocksTest {
 
         void probe(Node peer) {
             peer.clocks.onProbe(id, peer.nowMs(), clocks.ownMs(nowMs()));
-            clocks.onAnswer(peer.id, nowMs(), peer.isOld ? peer.wallMs() : peer.clocks.answerMs(peer.nowMs()));
+            long wallMs = peer.clocks.answerMs(peer.nowMs());
+            clocks.onAnswer(peer.id, nowMs(), nowMs(), wallMs, peer.isOld ? 0 : peer.clocks.clusterMs(peer.nowMs()));
         }
 
         long nowMs() {
@@ -62,16 +63,19 @@ class ClocksTest {
     }
 
     @Test
-    void clusterGoesByTheClockThatIsFurthestAheadAndFollowsItBack() {
+    void clusterGoesByTheMedianAndFollowsItInBothDirections() {
         start(0, -1_000, 3_000);
-        assertAllOffBy(3_000);
-        nodes.get(2).errorMs = 1_000;
+        assertAllOffBy(0);
+        nodes.get(1).errorMs = 45_000;
         run(200);
-        assertAllOffBy(1_000);
+        assertAllOffBy(3_000);
+        nodes.get(2).errorMs = -45_000;
+        run(200);
+        assertAllOffBy(0);
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {YEAR_MS, -YEAR_MS, 61_000, -61_000})
+    @ValueSource(longs = {YEAR_MS, -YEAR_MS, 61_000, -61_000, 45_000, -45_000, 1_500})
     void jumpOfOneClockChangesNothingAtAnyMoment(long byMs) {
         start(0, 0, 0);
         nodes.getFirst().errorMs = byMs;
@@ -84,7 +88,7 @@ class ClocksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {YEAR_MS, -YEAR_MS})
+    @ValueSource(longs = {YEAR_MS, -YEAR_MS, 45_000, -45_000})
     void nodeThatStartsWithAWrongClockHoldsRequestsUntilItHasTheTimeOfItsPeers(long byMs) {
         start(0, 0, 0);
         Node wrong = restart(0, byMs);
@@ -95,7 +99,7 @@ class ClocksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {YEAR_MS, -YEAR_MS})
+    @ValueSource(longs = {YEAR_MS, -YEAR_MS, 45_000, -45_000})
     void onePeerThatIsSureSufficesForANodeThatStarts(long byMs) {
         start(0, 0, 0);
         nodes.get(2).isCutOff = true;
@@ -106,22 +110,41 @@ class ClocksTest {
     }
 
     @Test
-    void clockOfASilentNodeCountsUntilTheNodeIsRetired() {
-        start(0, 0, 0, 30_000);
-        nodes.removeLast();
+    void halfOfTheClocksMoveNothingAndAllNodesKeepOneTime() {
+        start(0, 0, 0, 0);
+        nodes.get(0).errorMs = 30_000;
+        nodes.get(1).errorMs = 30_000;
         run(5_000);
-        assertAllOffBy(30_000);
-
-        nodes.forEach(Node::takeRing);
-        run(1_000);
-
         assertAllOffBy(0);
+
+        nodes.get(3).isCutOff = true;
+        nodes.get(2).errorMs = 30_000;
+        run(3_000);
+        nodes.get(2).errorMs = 0;
+        nodes.get(3).isCutOff = false;
+        run(300);
+        assertAllOffBy(30_000);
     }
 
     @Test
-    void peerWithAWrongClockPassesOnTheTimeOfTheCluster() {
+    void nodeThatKeptAWrongTimeWhileCutOffPassesItOnToNobody() {
+        start(45_000, 45_000, 45_000);
+        nodes.get(2).isCutOff = true;
+        nodes.forEach(node -> node.errorMs = 0);
+        run(5_000);
+        nodes.get(2).isCutOff = false;
+
+        nodes.getFirst().probe(nodes.get(2));
+        assertThat(nodes.getFirst().offByMs()).isZero();
+        run(200);
+        assertAllOffBy(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-YEAR_MS, 45_000, -45_000})
+    void peerWithAWrongClockPassesOnTheTimeOfTheCluster(long byMs) {
         start(0, 0, 0);
-        nodes.get(1).errorMs = -YEAR_MS;
+        nodes.get(1).errorMs = byMs;
         run(20_000);
         nodes.get(2).isCutOff = true;
         restart(0, 0);
@@ -130,11 +153,12 @@ class ClocksTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {YEAR_MS, -YEAR_MS})
+    @ValueSource(longs = {45_000, -45_000})
     void oldNodeWithAWrongClockDoesNotMisleadANodeThatStarts(long byMs) {
         start(0, 0, 0);
         nodes.get(1).isOld = true;
         nodes.get(1).errorMs = byMs;
+        nodes.get(1).tick();
         Node started = restart(0, 0);
         started.probe(nodes.get(1));
         assertThat(started.clocks.isInDoubt(started.nowMs())).isTrue();
@@ -207,11 +231,12 @@ class ClocksTest {
         paused.errorMs = YEAR_MS;
         run(20_000);
         long answeredMs = BEGUN_MS + elapsedMs;
+        long askedMs = paused.nowMs();
         elapsedMs += pauseMs;
-        paused.clocks.onAnswer(nodes.get(1).id, paused.nowMs(), answeredMs);
-        paused.clocks.onAnswer(nodes.get(2).id, paused.nowMs(), answeredMs);
+        paused.clocks.onAnswer(nodes.get(1).id, askedMs, paused.nowMs(), answeredMs, answeredMs);
+        paused.clocks.onAnswer(nodes.get(2).id, askedMs, paused.nowMs(), answeredMs, answeredMs);
         paused.tick();
-        assertThat(paused.offByMs()).isBetween(-1L, 0L);
+        assertThat(paused.offByMs()).isZero();
     }
 
     private void start(long... errorsMs) {
