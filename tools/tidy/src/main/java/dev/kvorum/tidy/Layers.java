@@ -153,6 +153,17 @@ final class Layers {
             .because("server.net.Endpoints creates them all, so that a rule for a node's connections misses none")
             .allowEmptyShould(true);
 
+    static final ArchRule ONLY_WORKERS_AWAITS_OTHER_THREADS = noClasses()
+            .that(resideInAPackage(SERVER))
+            .and()
+            .doNotHaveFullyQualifiedName("dev.kvorum.server.thread.Workers")
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "another thread completes a future",
+                    access -> Set.of("executeBlocking", "fromCompletionStage").contains(access.getName())))
+            .because("a callback on such a future may run at once, within its caller; use server.thread.Workers")
+            .allowEmptyShould(true);
+
     static final ArchRule ROCKSDB_STAYS_IN_STORAGE = noClasses()
             .that(not(resideInAPackage(STORAGE)))
             .should()
@@ -227,6 +238,7 @@ final class Layers {
             CLIENT_STANDS_ON_VERTX_ALONE,
             VERTX_STAYS_IN_ITS_SHELLS,
             ONLY_ENDPOINTS_OPENS_SOCKETS,
+            ONLY_WORKERS_AWAITS_OTHER_THREADS,
             ROCKSDB_STAYS_IN_STORAGE,
             AWS_STAYS_IN_THE_BACKUP_STORE,
             STORE_KNOWS_NO_KUBERNETES,

@@ -134,6 +134,17 @@ class LayersTest {
         breaks(Layers.ONLY_ENDPOINTS_OPENS_SOCKETS);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"executeBlocking", "fromCompletionStage"})
+    void inTheServerOnlyWorkersMayAwaitOtherThreads(String call) throws IOException {
+        String method = "Object run() { return new io.vertx.core.Vertx()." + call + "(); }";
+        planted.with("io.vertx.core.Vertx", "public Object " + call + "() { return this; }")
+                .with("dev.kvorum.server.thread.Workers", method);
+        Layers.ONLY_WORKERS_AWAITS_OTHER_THREADS.check(planted.compile());
+        planted.with("dev.kvorum.server.scan.Scans", method);
+        breaks(Layers.ONLY_WORKERS_AWAITS_OTHER_THREADS);
+    }
+
     @Test
     void packagesMayNotKnowEachOtherInACircle() throws IOException {
         planted.with("dev.kvorum.server.http.Door", "dev.kvorum.server.peer.Link link;")

@@ -3,6 +3,7 @@ package dev.kvorum.server.address;
 import dev.kvorum.core.membership.packet.Contact;
 import dev.kvorum.core.membership.packet.Seed;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Workers;
 import io.netty.util.NetUtil;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -252,7 +253,7 @@ public final class Addresses {
                         || entry.firstLookUp.isDone()
                         || !read(entry, wanted).isEmpty()
                 ? Future.succeededFuture(read(entry, wanted))
-                : Future.fromCompletionStage(entry.firstLookUp, caller).map(ended -> read(entry, wanted));
+                : Workers.resultOf(entry.firstLookUp, caller).map(ended -> read(entry, wanted));
     }
 
     private synchronized List<String> read(Entry entry, Function<AddressChoice, List<String>> wanted) {

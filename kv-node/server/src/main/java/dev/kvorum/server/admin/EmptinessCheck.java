@@ -7,9 +7,9 @@ import dev.kvorum.server.door.ClusterKeys;
 import dev.kvorum.server.door.CurrentRing.Bucket;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.Guard;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
@@ -25,8 +25,7 @@ record EmptinessCheck(HttpServerRequest request, ClusterKeys cluster) {
     private void search(List<Bucket> left, ScanPosition after) {
         var wanted = new ScanMessage.Wanted(left.getFirst().keyNumber(), new byte[0], after, 1);
         var guard = new Guard(request);
-        Future.fromCompletionStage(
-                        cluster.page(wanted).toCompletionStage(), Objects.requireNonNull(Vertx.currentContext()))
+        Workers.resultOf(cluster.page(wanted).toCompletionStage(), Objects.requireNonNull(Vertx.currentContext()))
                 .onSuccess(guard.handler(listing -> {
                     switch (listing) {
                         case Listing.Found found -> onFound(left, found);

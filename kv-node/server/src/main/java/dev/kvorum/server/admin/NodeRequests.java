@@ -15,12 +15,14 @@ import dev.kvorum.server.json.InvalidJson;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.json.RestoreJson;
+import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.web.Answers;
 import dev.kvorum.server.web.BodyReader;
 import dev.kvorum.server.web.Guard;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Handles the admin requests that this node carries out by itself, without a decision of the authority. */
@@ -99,7 +101,7 @@ record NodeRequests(ClusterControl control, AuthorityControl authority, NodeDocu
                         Problem.of(409, "change_running", "this node is still closing connections; wait for that"));
             } else {
                 // The report comes on the event loop that finishes last.
-                Future.fromCompletionStage(closing.toCompletionStage(), Vertx.currentContext())
+                Workers.resultOf(closing.toCompletionStage(), Objects.requireNonNull(Vertx.currentContext()))
                         .onSuccess(new Guard(request).handler(report -> answer(request, report)));
             }
         });

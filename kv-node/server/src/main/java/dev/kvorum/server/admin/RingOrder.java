@@ -15,11 +15,11 @@ import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.json.JsonText;
 import dev.kvorum.server.json.Problem;
 import dev.kvorum.server.json.RingChangeJson;
+import dev.kvorum.server.thread.Workers;
 import dev.kvorum.server.web.Refused;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
@@ -137,7 +137,7 @@ record RingOrder(Vertx vertx, Decisions decisions) {
     }
 
     <T> Future<T> onWorker(Callable<T> task) {
-        return vertx.executeBlocking(task, false).map(Objects::requireNonNull);
+        return Workers.call(vertx, task);
     }
 
     private static Refused stale(String why) {

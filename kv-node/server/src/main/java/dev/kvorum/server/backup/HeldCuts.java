@@ -32,7 +32,7 @@ final class HeldCuts {
 
     Future<JobInput.Result> hold(JobEffect.HoldCut task, Runnable onWaits) {
         Cuts.Asked cut = cuts.take(task.task(), task.order(), () -> context.runOnContext(_ -> onWaits.run()));
-        Future<Cuts.Cut> end = Future.fromCompletionStage(cut.end(), context);
+        Future<Cuts.Cut> end = Workers.resultOf(cut.end(), context);
         byTask.put(task.task(), new Held(cut, end));
         return end.map(ended -> ended.result() instanceof CutResult.Refused why
                 ? new JobInput.NotCut(task.task(), why)

@@ -36,11 +36,14 @@ import dev.kvorum.server.net.PeerTls;
 import dev.kvorum.server.peer.ControlLinks;
 import dev.kvorum.server.scan.ScanShell;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Workers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -270,8 +273,9 @@ public final class EnrolmentShell implements ControlLinks.Listener, AuthorityShe
                 return;
             }
             long applied = shell.authority().durable().index();
-            Future.fromCompletionStage(
-                            start.beginGeneration(generation, shell.authority().durable()))
+            Workers.resultOf(
+                            start.beginGeneration(generation, shell.authority().durable()),
+                            Objects.requireNonNull(Vertx.currentContext()))
                     .onFailure(answer::fail)
                     .onSuccess(synced -> {
                         answer.complete(new ClusterControl.Recovery.Begun(generation, applied));

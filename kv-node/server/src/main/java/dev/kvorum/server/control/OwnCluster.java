@@ -102,10 +102,11 @@ public final class OwnCluster implements AuthorityControl {
     public Future<Boolean> load(NodeStorage opened) {
         FoundingDocument kept = new FoundingDocument(opened);
         store = opened;
-        return vertx.<FoundingDocument.@Nullable Kept>executeBlocking(kept::load, false)
+        return Workers.call(vertx, () -> Optional.ofNullable(kept.load()))
                 // This lets the node accept admin requests to join a cluster. Before the store was read, such a request
                 // could overwrite the record of the cluster to which the node already belongs.
-                .compose(accepted -> {
+                .compose(found -> {
+                    FoundingDocument.Kept accepted = found.orElse(null);
                     loader =
                             accepted == null ? new Loader(opened, config.doors().keyring()) : null;
                     document = kept;

@@ -14,6 +14,7 @@ import dev.kvorum.server.door.HomeKeys.Answer.Page;
 import dev.kvorum.server.door.HomeKeys.Answer.Refused;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.Scan;
 import io.vertx.core.Future;
@@ -203,8 +204,7 @@ public final class HomeScan implements HomeKeys {
                     refused(ErrorCode.OVERLOADED, MAX_WAITING + " key scans are queued on this node; try again later"));
         }
         long untilMs = place > MAX_PATIENT_WALKS ? Clock.nowMs() + MAX_WAIT_MS : Long.MAX_VALUE;
-        return worker.executeBlocking(() -> Clock.nowMs() < untilMs ? answer(reading) : TOO_LATE, false)
-                .map(Objects::requireNonNull)
+        return Workers.call(worker, () -> Clock.nowMs() < untilMs ? answer(reading) : TOO_LATE)
                 .onComplete(done -> waiting.decrementAndGet());
     }
 

@@ -15,6 +15,7 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.peer.ControlLinks;
 import dev.kvorum.server.thread.Clock;
+import dev.kvorum.server.thread.Workers;
 import dev.kvorum.storage.NodeStorage;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -75,8 +76,8 @@ public final class ScanShell implements ClusterKeys {
         switch (effect) {
             case ScanEffect.Send(NodeId to, ScanMessage message) -> links.send(to, new ControlMessage.Scan(message));
             case ScanEffect.ReadStore(StoreRead read) ->
-                context.executeBlocking(() -> own.read(read), true)
-                        .onSuccess(listed -> step(new ScanInput.StoreAnswered(read, Objects.requireNonNull(listed))))
+                Workers.callInOrder(context, () -> own.read(read))
+                        .onSuccess(listed -> step(new ScanInput.StoreAnswered(read, listed)))
                         .onFailure(unread -> step(new ScanInput.StoreFailed(read)));
             case ScanEffect.AskLeader asked ->
                 node.leaders()

@@ -1,7 +1,7 @@
 package dev.kvorum.server.scratch;
 
 import dev.kvorum.core.redis.Scratch;
-import io.vertx.core.Context;
+import dev.kvorum.server.thread.Workers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -86,15 +85,10 @@ public final class ScratchFiles {
         return incoming.get(id);
     }
 
-    /**
-     * Runs work on a file, and completes in a later task of the caller's event loop. A callback that ran at once would
-     * enter a connection's turn from within its parser.
-     */
+    /** Runs work on a file, and completes in a later task of the caller's event loop. */
     public <T> Future<T> call(Supplier<T> work) {
-        Context caller = Objects.requireNonNull(Vertx.currentContext());
-        Executor later = task -> caller.runOnContext(_ -> task.run());
-        return Future.fromCompletionStage(
-                CompletableFuture.supplyAsync(work, thread).whenCompleteAsync((_, _) -> {}, later), caller);
+        return Workers.resultOf(
+                CompletableFuture.supplyAsync(work, thread), Objects.requireNonNull(Vertx.currentContext()));
     }
 
     private void requireRoom(long allBytes, long fileBytes) throws IOException {

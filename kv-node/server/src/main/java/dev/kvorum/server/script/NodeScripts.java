@@ -6,6 +6,7 @@ import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.resp.CommandError;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.lua.LuaEngine;
+import dev.kvorum.server.thread.Workers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.List;
@@ -53,7 +54,7 @@ public final class NodeScripts {
             started = CompletableFuture.runAsync(
                     this::start, Thread.ofPlatform().name("lua-start").daemon()::start);
         }
-        return started == null ? Future.succeededFuture() : Future.fromCompletionStage(started, waiting);
+        return started == null ? Future.succeededFuture() : Workers.resultOf(started, waiting);
     }
 
     private void start() {

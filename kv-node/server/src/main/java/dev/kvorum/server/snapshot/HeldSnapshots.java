@@ -212,7 +212,7 @@ public final class HeldSnapshots {
                 CutOrder order = orders.get(asked.size());
                 Cuts.Asked cut = cuts.take(--lastCut, order, () -> context.runOnContext(_ -> onPassed()));
                 asked.add(cut);
-                Future.fromCompletionStage(cut.end(), context).onSuccess(ended -> onEnded(order, ended));
+                Workers.resultOf(cut.end(), context).onSuccess(ended -> onEnded(order, ended));
             }
             if (passed == orders.size()) {
                 news.tryComplete();
@@ -269,7 +269,7 @@ public final class HeldSnapshots {
                 if (!cut.end().isDone()) {
                     cuts.drop(cut);
                 }
-                Future.fromCompletionStage(cut.end(), context).onSuccess(ended -> {
+                Workers.resultOf(cut.end(), context).onSuccess(ended -> {
                     SlotExport pin = ended.export();
                     if (pin != null) {
                         var _ = Workers.run(context.owner(), pin::close);

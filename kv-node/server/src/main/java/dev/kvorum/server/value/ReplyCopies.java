@@ -120,6 +120,6 @@ public final class ReplyCopies implements Requests, OwedReplies.Shell {
 
     @Override
     public <T> void onFile(Supplier<T> work, Consumer<@Nullable T> then) {
-        files.call(work).onComplete(done -> loop.runOnContext(_ -> then.accept(done.result())));
+        files.call(work).onComplete(done -> then.accept(done.result()));
     }
 }

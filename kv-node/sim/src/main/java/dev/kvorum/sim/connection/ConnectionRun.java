@@ -2,6 +2,7 @@ package dev.kvorum.sim.connection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.node.connection.Settled;
 import dev.kvorum.core.resp.Answer;
@@ -59,7 +60,7 @@ public final class ConnectionRun {
             return;
         }
         Node node = dice.pick(world.nodes());
-        if (node.answers()
+        if ((node.answers() || (node.isServing() && node.isPaused()))
                 && clients.stream().filter(client -> !client.isOver()).count() < 5) {
             connect(node);
         }
@@ -107,6 +108,17 @@ public final class ConnectionRun {
                 then.accept(LeaderRequests.answers(reply).getFirst());
             }
         });
+    }
+
+    public void onSent(ReplicationMessage message) {
+        if (message instanceof ReplicationMessage.Forward forward
+                && forward.request().presence() != null) {
+            clients.stream()
+                    .map(client -> client.server.departure)
+                    .filter(departure ->
+                            departure.presence.equals(forward.request().presence()))
+                    .forEach(Departure::onForwarded);
+        }
     }
 
     public int succeeded() {

@@ -139,7 +139,9 @@ final class Subscriber implements Listening.Party, BrokerShell.Client {
     private void publishOrWait(CurrentRing.Bucket bucket, Runnable publish, long untilMs) {
         if (!broker.isBusy() && !connection.pipeline().isStopped()) {
             unpublished.release();
-            publish.run();
+            connection
+                    .machine()
+                    .ifPresent(publish, failed -> connection.listening().fail(bucket, failed));
         } else if (Clock.nowMs() < untilMs && unpublished.bytes() > 0) {
             connection.loop().after(LOOK_AGAIN_MS, () -> publishOrWait(bucket, publish, untilMs));
         } else {
