@@ -10,9 +10,11 @@ import dev.kvorum.core.leader.journal.Leadership;
 import dev.kvorum.core.leader.journal.ShardJournal;
 import dev.kvorum.core.leader.program.LongRuns;
 import dev.kvorum.core.leader.transaction.Transactions;
+import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -42,6 +44,9 @@ final class Clears {
         }
     }
 
+    private record Told(long time, long atMs) {}
+
+    private final ArrayDeque<Told> told = new ArrayDeque<>(0);
     private final ShardJournal journal;
     private final LongRuns longRuns;
     private final Transactions transactions;
@@ -58,16 +63,25 @@ final class Clears {
     }
 
     void onQuestion(Clear question, Consumer<Answer> door) {
+        while (!told.isEmpty() && here.nowMs() - told.getFirst().atMs >= LoopStalls.MIN_MS) {
+            told.removeFirst();
+        }
         if (!journal.serves() || !mayClear(question)) {
             door.accept(Unanswered.UNAVAILABLE);
-        } else if (!question.since().term().equals(leadership.term)) {
-            door.accept(new ClearSince(leadership.term, leadership.clock.nextTime()));
+        } else if (!question.since().term().equals(leadership.term) || isStale(question)) {
+            told.add(new Told(leadership.clock.nextTime(), here.nowMs()));
+            door.accept(new ClearSince(leadership.term, told.getLast().time));
         } else if (waiting.size() >= MAX_WAITING) {
             door.accept(Unanswered.OVERLOADED);
         } else {
             waiting.add(new Waiting(question, door, here.nowMs() + MAX_WAIT_MS));
             leadership.becomeDue();
         }
+    }
+
+    /** The door may have stalled with this question in a queue, and must then see whether its client is still there. */
+    private boolean isStale(Clear question) {
+        return !hasMark(question) && (told.isEmpty() || question.since().time() < told.getFirst().time);
     }
 
     /** The door may know of a level, a split or a bucket before this node does. */

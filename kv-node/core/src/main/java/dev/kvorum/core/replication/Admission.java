@@ -12,6 +12,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.change.Row;
@@ -68,7 +69,8 @@ final class Admission {
 
     /** Whether the request may proceed now. If not, it has been refused or waits. */
     boolean admits(Origin origin, ClientRequest request) {
-        Failed refusal = refusal(request);
+        Presence.State client = here.presence(request);
+        Failed refusal = client == Presence.State.GONE ? Presence.ABANDONED : refusal(request);
         if (refusal == null && Programs.isProgram(request.operation())) {
             refusal = OlderNodes.hasCall(request.operation()) && !here.table().has(Feature.REDIS)
                     ? OlderNodes.NO_CALLS
@@ -76,6 +78,10 @@ final class Admission {
         }
         if (refusal != null) {
             origin.answer(here, refusal);
+            return false;
+        }
+        if (client == Presence.State.IN_DOUBT) {
+            hold(origin, request, here.nowMs() + request.timeoutMs());
             return false;
         }
         if ((here.sinceFallMs() < PATIENCE_MS && !meetsEnough(request)) || here.clocks.isInDoubt(here.nowMs())) {

@@ -20,6 +20,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.request.ReplyLimit;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
@@ -410,13 +411,17 @@ final class Forwards {
     }
 
     private void send(ForwardOperation forward) {
+        if (here.presence(forward.request) != Presence.State.PRESENT) {
+            routeAnew(forward);
+            return;
+        }
         ClientRequest left = forward.request.withTimeoutMs(here.remainingMs(forward.deadlineMs));
         if (!here.table().has(Feature.LEADERS)) {
             if (!OlderNodes.understand(left)) {
                 end(forward, OlderNodes.TOO_OLD);
                 return;
             }
-            left = OlderNodes.asked(left);
+            left = OlderNodes.asked(left).of(left.presence());
         }
         if (left.connection() != 0 && !here.table().has(Feature.FAIR_TURNS)) {
             left = left.from(0);

@@ -26,6 +26,7 @@ import dev.kvorum.core.request.Achieved.Repair;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.change.Row;
 import dev.kvorum.core.turn.Deferrals;
@@ -256,6 +257,10 @@ final class Writes {
      * under whose id the result is replicated; null if none has yet.
      */
     private @Nullable WriteOperation apply(WriteOperation write, @Nullable WriteOperation lead) {
+        if (here.presence(write.request) == Presence.State.GONE) {
+            end(write, Presence.ABANDONED);
+            return lead;
+        }
         switch (mutations.apply(write)) {
             case Mutations.Result.Refused(Failed failed) -> end(write, failed);
             case Mutations.Result.Unchanged(ClientReply reply) -> {

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param connection tells apart the connections whose programs share a home's time; 0 if it is not known
  * @param replyBytes the largest reply for which the client's node has room ({@link ReplyLimit}); 0 for any
  * @param formerKey the key that a request with an id had before it was routed to another; otherwise null
+ * @param presence of a write's client; null on other nodes, and for the node's own requests
  */
 public record ClientRequest(
         Key key,
@@ -29,7 +30,8 @@ public record ClientRequest(
         int connection,
         Use use,
         long replyBytes,
-        @Nullable Key formerKey) {
+        @Nullable Key formerKey,
+        @Nullable Presence presence) {
 
     /** What a connection has made the request for. */
     public enum Use {
@@ -42,7 +44,7 @@ public record ClientRequest(
 
     public ClientRequest(
             Key key, Operation operation, Levels levels, @Nullable Version context, long contextHlc, int timeoutMs) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0, Use.PLAIN, 0, null);
+        this(key, operation, levels, context, contextHlc, timeoutMs, null, false, 0, Use.PLAIN, 0, null, null);
     }
 
     public ClientRequest(
@@ -55,7 +57,7 @@ public record ClientRequest(
             @Nullable RequestId id,
             boolean explain,
             int connection) {
-        this(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, Use.PLAIN, 0, null);
+        this(key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, Use.PLAIN, 0, null, null);
     }
 
     /** The same request for the leader of another key to coordinate. Its receipt stays where it was (rule T20). */
@@ -76,7 +78,8 @@ public record ClientRequest(
                 connection,
                 use,
                 replyBytes,
-                former);
+                former,
+                presence);
     }
 
     /** The key that all attempts with this id have in common, wherever each was routed. */
@@ -97,7 +100,8 @@ public record ClientRequest(
                 connection,
                 use,
                 replyBytes,
-                formerKey);
+                formerKey,
+                presence);
     }
 
     public ClientRequest withId(@Nullable RequestId given) {
@@ -113,7 +117,8 @@ public record ClientRequest(
                 connection,
                 use,
                 replyBytes,
-                formerKey);
+                formerKey,
+                presence);
     }
 
     public ClientRequest from(int sender) {
@@ -129,7 +134,28 @@ public record ClientRequest(
                 sender,
                 use,
                 replyBytes,
-                formerKey);
+                formerKey,
+                presence);
+    }
+
+    /** The same request as one of this client. A read needs no presence, because it harms nobody if it runs late. */
+    public ClientRequest of(@Nullable Presence client) {
+        return operation.onlyReads()
+                ? this
+                : new ClientRequest(
+                        key,
+                        operation,
+                        levels,
+                        context,
+                        contextHlc,
+                        timeoutMs,
+                        id,
+                        explain,
+                        connection,
+                        use,
+                        replyBytes,
+                        formerKey,
+                        client);
     }
 
     /**
@@ -161,7 +187,8 @@ public record ClientRequest(
                 connection,
                 other,
                 replyBytes,
-                formerKey);
+                formerKey,
+                presence);
     }
 
     public boolean isTry() {
@@ -178,7 +205,19 @@ public record ClientRequest(
 
     public ClientRequest withReplyBytes(long bytes) {
         return new ClientRequest(
-                key, operation, levels, context, contextHlc, timeoutMs, id, explain, connection, use, bytes, formerKey);
+                key,
+                operation,
+                levels,
+                context,
+                contextHlc,
+                timeoutMs,
+                id,
+                explain,
+                connection,
+                use,
+                bytes,
+                formerKey,
+                presence);
     }
 
     /**
@@ -202,7 +241,8 @@ public record ClientRequest(
                 connection,
                 use,
                 replyBytes,
-                formerKey);
+                formerKey,
+                presence);
     }
 
     /** A copy of this request with {@code leftMs} as its remaining timeout. */
@@ -219,7 +259,8 @@ public record ClientRequest(
                 connection,
                 use,
                 replyBytes,
-                formerKey);
+                formerKey,
+                presence);
     }
 
     /** Whether this is a read whose reply depends only on its key and levels, and so can serve other such reads. */

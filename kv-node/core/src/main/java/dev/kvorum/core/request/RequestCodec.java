@@ -198,7 +198,8 @@ public final class RequestCodec {
                 connection,
                 use,
                 replyBytes,
-                formerKey);
+                formerKey,
+                null);
     }
 
     private static Operation.Program readProgram(WireReader in) {

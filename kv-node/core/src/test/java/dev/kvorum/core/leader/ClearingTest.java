@@ -23,6 +23,7 @@ import dev.kvorum.core.leader.journal.KeptJournal;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Levels;
+import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
@@ -117,6 +118,16 @@ class ClearingTest {
         nodes.run(600);
 
         assertThat(logged).extracting(LoggedMark::slots).containsExactly(SLOTS);
+    }
+
+    @Test
+    void aQuestionThatHasWaitedInAStalledNodeMustBeAskedAgain() {
+        Clear stale = question(0);
+        nodes.run(LoopStalls.MIN_MS);
+        write(A);
+
+        assertThat(await(ask(stale))).isInstanceOf(ClearSince.class);
+        assertThat(isLive(read(A, 2))).isTrue();
     }
 
     @Test

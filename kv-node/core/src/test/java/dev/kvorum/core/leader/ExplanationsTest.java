@@ -31,7 +31,7 @@ class ExplanationsTest {
     private static final Operation ON_THREE_SLOTS = ThreeLanes.program(Stream.of("key", "a", "b")
             .map(name -> new Step(ThreeLanes.key(name), INCREMENT))
             .toList());
-    private static final BucketSettings CROSSING =
+    static final BucketSettings CROSSING =
             ThreeLanes.LED.with(BucketTraits.STANDARD.with(CrossSlot.ORDER_BY_CONNECTION));
 
     @Test

@@ -23,6 +23,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -37,6 +38,7 @@ import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.LaneMemory;
+import dev.kvorum.server.net.Presences;
 import dev.kvorum.server.peer.Outbox;
 import dev.kvorum.server.peer.PeerLink;
 import dev.kvorum.server.peer.PeerLinks;
@@ -141,6 +143,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
     private final EnumMap<Event, long[]> events = new EnumMap<>(Event.class);
     private final OwnThread thread;
     private final Stalls stalls;
+    private final LoopStalls ofClients;
     private final CacheRefusals cacheRefusals = new CacheRefusals();
     private final ClockSender clocks = new ClockSender(this::send);
     private final Ticks ticks;
@@ -165,6 +168,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         this.node = node;
         this.thread = new OwnThread(node::onBug);
         this.stalls = new Stalls(number);
+        this.ofClients = Presences.stallsOf(context);
         this.ticks = new Ticks(Clock.nowMs(), sample -> node.background().onClients(sample));
         this.outbox = new Outbox(context, this::syncedCommit, budget.peers(), this::onFlushed);
         this.budget = budget;
@@ -499,6 +503,7 @@ public final class Loop implements Requests, PeerLinks.Listener, CommitListener,
         int nextMs = ticks.onTick(Clock.nowMs(), Objects.requireNonNull(data)::hasClients, isCatchingUp());
         // A periodic timer would make up for every tick that it has missed, just when the loop has no time.
         tickTimer = vertx.setTimer(nextMs, timer -> onTick());
+        ofClients.onTick(Clock.nowMs());
         step(new ReplicationInput.Tick(Clock.wallMs()));
         tellBroker(new BrokerInput.Tick());
         cacheRefusals.onTick(machines());

@@ -5,6 +5,7 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.json.JsonText;
@@ -39,6 +40,7 @@ final class BatchExchange {
             ClientReply.Failed.notApplied(ErrorCode.TIMEOUT, "the batch timed out before this operation began");
 
     private final HttpServerRequest request;
+    private final Presence client;
     private final Batches door;
     private final List<BatchItem> items;
     private final ValueText.Form form;
@@ -56,6 +58,7 @@ final class BatchExchange {
 
     BatchExchange(HttpServerRequest request, Batches door, List<BatchItem> items, ValueText.Form form) {
         this.request = request;
+        this.client = new Guard(request).presence();
         this.door = door;
         this.items = items;
         this.form = form;
@@ -174,7 +177,7 @@ final class BatchExchange {
 
     private void submit(ClientRequest asked, ReplySink sink) {
         long sinceNs = System.nanoTime();
-        door.requests().submit(asked, reply -> {
+        door.requests().submit(asked.of(client), reply -> {
             try {
                 door.meter().finished(asked.operation(), reply, sinceNs, System.nanoTime());
                 sink.reply(reply);

@@ -6,6 +6,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.Feature;
@@ -168,14 +169,15 @@ final class KeyRequests {
             exchange.reply(reply);
         };
         Guard guard = new Guard(request);
+        Presence client = operation.onlyReads() ? null : guard.presence();
         if (headers.tags().size() > 1) {
             answer = new AnyTag(
                     headers.tags(),
                     operation,
-                    (again, sink) -> requests.submit(asked(target, asked, again), guard.sink(sink)),
+                    (again, sink) -> requests.submit(asked(target, asked, again).of(client), guard.sink(sink)),
                     answer);
         }
-        requests.submit(first, guard.sink(answer).charging(config.budget(), operation));
+        requests.submit(first.of(client), guard.sink(answer).charging(config.budget(), operation));
     }
 
     private ClientRequest asked(Target target, Options options, Operation operation) {

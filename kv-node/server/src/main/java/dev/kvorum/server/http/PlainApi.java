@@ -114,16 +114,17 @@ record PlainApi(Requests requests, RequestMeter meter, DoorSettings config) {
         long startNs = System.nanoTime();
         ClientRequest asked = options.request(
                 target.bucket(), target.named(), operation, config.now().requestTimeoutMs());
-        requests.submit(asked, new Guard(request).sink(reply -> {
-                    meter.finished(operation, reply, startNs, System.nanoTime());
-                    KeyExchange.describe(request, target, reply);
-                    ClientReply.Failed failure = reply.failure();
-                    if (failure == null) {
-                        answer.accept(reply);
-                    } else {
-                        Answers.problem(request, Problem.of(failure));
-                    }
-                }));
+        Guard guard = new Guard(request);
+        requests.submit(asked.of(guard.presence()), guard.sink(reply -> {
+            meter.finished(operation, reply, startNs, System.nanoTime());
+            KeyExchange.describe(request, target, reply);
+            ClientReply.Failed failure = reply.failure();
+            if (failure == null) {
+                answer.accept(reply);
+            } else {
+                Answers.problem(request, Problem.of(failure));
+            }
+        }));
     }
 
     private static void shown(HttpServerRequest request, byte[] key, ClientReply reply) {

@@ -3,9 +3,12 @@ package dev.kvorum.server.peer;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.state.memory.Charges;
 import dev.kvorum.core.node.link.FrameWriter;
+import dev.kvorum.core.request.LoopStalls;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.wire.SentTexts;
 import dev.kvorum.server.memory.Allowance;
+import dev.kvorum.server.net.Presences;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -32,9 +35,16 @@ public final class Outbox {
      */
     private static final int RESERVE_BYTES = 128 << 10;
 
+    /** Longer than any timeout. */
+    private static final int EXPIRED_MS = 3_600_000;
+
     private static final class Waiting {
         final PeerLink link;
         final SentTexts texts;
+
+        /** The clients of the writes that the frame forwards. */
+        final List<Presence> clients = new ArrayList<>();
+
         FrameWriter frame = new FrameWriter();
         boolean due;
         boolean hasReply;
@@ -47,6 +57,7 @@ public final class Outbox {
     }
 
     private final Context context;
+    private final LoopStalls stalls;
     private final LongSupplier syncedCommit;
     private final Allowance allowance;
     private final Runnable flushed;
@@ -70,6 +81,7 @@ public final class Outbox {
         this.flushed = flushed;
         this.allowance = allowance;
         this.context = context;
+        this.stalls = Presences.stallsOf(context);
         this.syncedCommit = syncedCommit;
     }
 
@@ -151,6 +163,10 @@ public final class Outbox {
         }
         waiting.texts.resize(textRoomBytes);
         waiting.frame.add(message, waiting.texts);
+        if (message instanceof ReplicationMessage.Forward forward
+                && forward.request().presence() != null) {
+            waiting.clients.add(forward.request().presence());
+        }
         if (waiting.frame.sizeBytes() > FRAME_BYTES) {
             write(waiting);
             waiting.frame = new FrameWriter();
@@ -190,10 +206,25 @@ public final class Outbox {
         return sentBytes;
     }
 
+    /**
+     * The loop may have stalled since a write was added, which cannot be taken out again. The frame is then dated back,
+     * so that the receiver refuses its requests as expired, and their lanes ask for the clients again (rule C7).
+     */
+    private long sentMs(List<Presence> clients) {
+        long nowMs = Clock.nowMs();
+        boolean areAllPresent = true;
+        for (int at = 0; at < clients.size() && areAllPresent; at++) {
+            areAllPresent = clients.get(at).state(nowMs, stalls) == Presence.State.PRESENT;
+        }
+        clients.clear();
+        return areAllPresent ? nowMs : nowMs - EXPIRED_MS;
+    }
+
     private void write(Waiting waiting) {
         sentBytes += waiting.frame.sizeBytes();
         Future<Void> written = waiting.link.write(
-                waiting.frame.finishInPlace(Clock.nowMs(), Clock.wallMs(), syncedCommit.getAsLong()), allowance);
+                waiting.frame.finishInPlace(sentMs(waiting.clients), Clock.wallMs(), syncedCommit.getAsLong()),
+                allowance);
         if (waiting.hasReply) {
             waiting.hasReply = false;
             written.onComplete(_ -> framesWithReplies.decrementAndGet());

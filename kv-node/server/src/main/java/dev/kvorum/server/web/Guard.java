@@ -1,10 +1,15 @@
 package dev.kvorum.server.web;
 
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.net.Presences;
 import dev.kvorum.server.thread.TurnBudget;
 import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import java.util.Objects;
 
 /**
  * Runs the work for one request, and closes the request's connection if that work throws. Without it the client would
@@ -24,6 +29,17 @@ public record Guard(HttpServerRequest request) {
     void later(Runnable work) {
         TurnBudget.current()
                 .later(TurnBudget.Part.CONNECTIONS, "HTTP " + request.method(), request.connection(), () -> run(work));
+    }
+
+    /** What the request's writes must carry. An HTTP/2 client that gives up resets only its stream. */
+    public Presence presence() {
+        WebPeer peer = WebPeers.serving(request);
+        if (peer == null) {
+            return Presences.ofClosed(Presences.stallsOf(Objects.requireNonNull(Vertx.currentContext())));
+        }
+        return request.version() == HttpVersion.HTTP_2
+                ? peer.presence().ofStream(request.response()::closed)
+                : peer.presence();
     }
 
     /** Closes the connection because of an exception that no answer stands for. */

@@ -7,14 +7,11 @@ import dev.kvorum.server.memory.Holding;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.vertx.core.Future;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,9 +31,6 @@ final class WebMemory {
 
     /** A body that asks for more at once leaves the last quarter of the budget to other clients. */
     private static final int MAX_RESERVE_BYTES = 1 << 20;
-
-    /** Vert.x has no place for data of ours on a connection, so {@link #of} looks here. */
-    private static final Map<HttpConnection, WebMemory> BY_CONNECTION = new ConcurrentHashMap<>();
 
     private final Channel channel;
     private final Budget budget;
@@ -71,13 +65,8 @@ final class WebMemory {
 
     /** The memory of the request's connection; null if that has closed. */
     static @Nullable WebMemory of(HttpServerRequest request) {
-        return BY_CONNECTION.get(request.connection());
-    }
-
-    /** Lets {@link #of} find this object for the requests of the connection. */
-    void serve(HttpConnection connection) {
-        BY_CONNECTION.put(connection, this);
-        channel.closeFuture().addListener(gone -> BY_CONNECTION.remove(connection));
+        WebPeer peer = WebPeers.serving(request);
+        return peer == null ? null : peer.memory();
     }
 
     /** Charges further bytes of a request's head that is still incomplete. Without room, closes the connection. */

@@ -1,8 +1,11 @@
 package dev.kvorum.server.web;
 
+import dev.kvorum.core.request.LoopStalls;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.json.Problem;
+import dev.kvorum.server.net.Presences;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -47,6 +50,7 @@ final class WebPeer extends ChannelDuplexHandler {
     private final WebMemory memory;
     private final ConnectionAuth visitor;
     private final LoginDelay delay;
+    private final Presence presence;
     private final Renewal renewal = new Renewal();
     private final List<Begun> begun = new ArrayList<>(1);
     private final List<HttpServerResponse> unanswered = new ArrayList<>(1);
@@ -69,7 +73,8 @@ final class WebPeer extends ChannelDuplexHandler {
         }
     }
 
-    private WebPeer(Channel channel, Place place, WebMemory memory, Visitors visitors) {
+    private WebPeer(Channel channel, Place place, WebMemory memory, Visitors visitors, LoopStalls loop) {
+        this.presence = Presences.of(channel, loop);
         this.delay = new LoginDelay(channel);
         this.visitor = visitors.enter(channel, () -> drop(channel));
         this.memory = memory;
@@ -81,8 +86,8 @@ final class WebPeer extends ChannelDuplexHandler {
     }
 
     /** Adds this handler to a connection that has just been accepted. */
-    static WebPeer on(Channel channel, Place place, WebMemory memory, Visitors visitors) {
-        WebPeer peer = new WebPeer(channel, place, memory, visitors);
+    static WebPeer on(Channel channel, Place place, WebMemory memory, Visitors visitors, LoopStalls loop) {
+        WebPeer peer = new WebPeer(channel, place, memory, visitors, loop);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.pipeline().addFirst("half-requests", peer);
         return peer;
@@ -108,6 +113,10 @@ final class WebPeer extends ChannelDuplexHandler {
 
     ConnectionAuth visitor() {
         return visitor;
+    }
+
+    Presence presence() {
+        return presence;
     }
 
     LoginDelay delay() {
@@ -154,6 +163,7 @@ final class WebPeer extends ChannelDuplexHandler {
     public void userEventTriggered(ChannelHandlerContext told, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
             inputEnded = true;
+            presence.onClosed(nowMs());
             closeWhenAnswered();
         } else if (event instanceof ShutdownEvent stop) {
             isStopping = true;

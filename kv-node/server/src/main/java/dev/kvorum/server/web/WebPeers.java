@@ -2,6 +2,7 @@ package dev.kvorum.server.web;
 
 import io.netty.channel.Channel;
 import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.SocketAddress;
 import java.net.InetSocketAddress;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,9 +25,16 @@ final class WebPeers {
         }
     }
 
+    /** Of all servers. Vert.x has no place for data of ours on a connection. */
+    private static final Map<HttpConnection, WebPeer> BY_CONNECTION = new ConcurrentHashMap<>();
+
     private final Set<WebPeer> open = new HashSet<>();
     private final Map<Ends, WebPeer> byEnds = new HashMap<>();
-    private final Map<HttpConnection, WebPeer> byConnection = new HashMap<>();
+
+    /** The peer of a request that is being served; null if its connection has closed. */
+    static @Nullable WebPeer serving(HttpServerRequest request) {
+        return BY_CONNECTION.get(request.connection());
+    }
 
     /** Tracks a newly accepted connection, and forgets it when it closes. */
     void add(WebPeer peer) {
@@ -47,16 +56,15 @@ final class WebPeers {
      */
     @Nullable
     WebPeer of(HttpConnection connection) {
-        WebPeer known = byConnection.get(connection);
+        WebPeer known = BY_CONNECTION.get(connection);
         return known != null ? known : match(connection);
     }
 
     private @Nullable WebPeer match(HttpConnection connection) {
         WebPeer peer = byEnds.get(Ends.of(connection.localAddress(), connection.remoteAddress()));
         if (peer != null) {
-            byConnection.put(connection, peer);
-            peer.memory().serve(connection);
-            peer.channel().closeFuture().addListener(gone -> byConnection.remove(connection));
+            BY_CONNECTION.put(connection, peer);
+            peer.channel().closeFuture().addListener(gone -> BY_CONNECTION.remove(connection));
         }
         return peer;
     }

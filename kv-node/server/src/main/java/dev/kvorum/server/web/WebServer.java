@@ -1,6 +1,7 @@
 package dev.kvorum.server.web;
 
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.server.access.ConnectionAuth;
 import dev.kvorum.server.access.Visitors;
 import dev.kvorum.server.config.DoorConfig;
@@ -13,6 +14,7 @@ import dev.kvorum.server.net.Acceptance;
 import dev.kvorum.server.net.Endpoints;
 import dev.kvorum.server.net.KeepAlive;
 import dev.kvorum.server.net.NewConnections;
+import dev.kvorum.server.net.Presences;
 import dev.kvorum.server.net.Tls;
 import dev.kvorum.server.thread.TurnBudget;
 import dev.kvorum.server.web.WebPeer.Place;
@@ -46,6 +48,7 @@ public final class WebServer {
     private final Door door;
     private final WebPeers peers = new WebPeers();
     private @Nullable HttpServer server;
+    private LoopStalls stalls = new LoopStalls();
     private DoorKind kind = DoorKind.HTTP;
     private long sweepTimer;
     private volatile boolean leaving;
@@ -92,6 +95,7 @@ public final class WebServer {
      */
     public Future<Integer> listen(String host, int port) {
         sweepTimer = vertx.setPeriodic(Math.min(SWEEP_MS, config.now().halfRequestTimeoutMs()), timer -> sweep());
+        stalls = Presences.stallsOf(vertx.getOrCreateContext());
         NewConnections.watch(port, this::onOpened);
         HttpServer opened = Endpoints.httpServer(vertx, config.now().httpHeaderBytes())
                 .connectionHandler(this::onConnection)
@@ -148,7 +152,7 @@ public final class WebServer {
         }
         UpgradeOffers.on(channel);
         boolean fits = peers.size() < config.now().connections() && budget.takesConnections();
-        peers.add(WebPeer.on(channel, fits ? Place.HELD : Place.REFUSED, memory, door.visitors()));
+        peers.add(WebPeer.on(channel, fits ? Place.HELD : Place.REFUSED, memory, door.visitors(), stalls));
         KeepAlive.enable(channel, config.now().tcpKeepAliveSeconds());
         Tls.offer(channel, kind, config, budget);
         meter.connections(peers.size());

@@ -17,6 +17,8 @@ import java.util.List;
 public final class Http2Client {
     private static final int DATA = 0;
     private static final int HEADERS = 1;
+    private static final int RST_STREAM = 3;
+    private static final int CANCEL = 8;
     private static final int SETTINGS = 4;
     private static final int WINDOW_UPDATE = 8;
     private static final int END_STREAM = 1;
@@ -28,7 +30,7 @@ public final class Http2Client {
     private final DataInputStream in;
     private int nextStream = 1;
 
-    Http2Client(Socket socket) throws IOException {
+    public Http2Client(Socket socket) throws IOException {
         socket.setSoTimeout(10_000);
         socket.setReceiveBufferSize(65_536);
         out = new DataOutputStream(new BufferedOutputStream(socket.getOutputStream()));
@@ -46,9 +48,22 @@ public final class Http2Client {
     }
 
     /** The path must be shorter than 127 bytes. */
-    void get(String path) throws IOException {
+    public void get(String path) throws IOException {
+        begin("GET", path);
+        out.flush();
+    }
+
+    /** Sends a whole request without a body, and gives it up. */
+    public void putAndReset(String path) throws IOException {
+        int stream = nextStream;
+        begin("PUT", path);
+        send(RST_STREAM, 0, stream, ByteBuffer.allocate(4).putInt(CANCEL).array());
+        out.flush();
+    }
+
+    private void begin(String method, String path) throws IOException {
         var block = new ByteArrayOutputStream();
-        for (String header : List.of(":method GET", ":scheme https", ":authority node", ":path " + path)) {
+        for (String header : List.of(":method " + method, ":scheme https", ":authority node", ":path " + path)) {
             block.write(0);
             for (String literal : header.split(" ", 2)) {
                 block.write(literal.length());
@@ -57,11 +72,10 @@ public final class Http2Client {
         }
         send(HEADERS, END_HEADERS | END_STREAM, nextStream, block.toByteArray());
         nextStream += 2;
-        out.flush();
     }
 
     /** Reads until so many responses have ended, and returns the bytes of their bodies. */
-    long readResponses(int count) throws IOException {
+    public long readResponses(int count) throws IOException {
         long bodyBytes = 0;
         int ended = 0;
         while (ended < count) {

@@ -22,6 +22,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.request.RequestId;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
@@ -46,6 +47,7 @@ final class Accepted implements Shell, Input {
     final Port port;
     final Connection machine;
     final ReplyStream output;
+    final Departure departure;
 
     /** The jobs that the store has handed to this connection. */
     final BitSet taken = new BitSet();
@@ -69,6 +71,7 @@ final class Accepted implements Shell, Input {
         this.dice = dice;
         this.refusedPerMille = dice.of(0, 0, 20, 150);
         this.closesAtUnknown = dice.chance(500);
+        this.departure = new Departure(port, dice.chance(300));
         this.output = new ReplyStream(port, () -> tell(Connection::onReady), () -> tell(Connection::onClosed));
         this.machine = new Connection(this, this, output, port.new Share());
         port.node.later(dice.between(1L, 250_000L), this::tick);
@@ -80,6 +83,9 @@ final class Accepted implements Shell, Input {
 
     /** A packet arrives. An empty one ends the client's sending side. */
     void receive(List<Command> packet) {
+        if (packet.isEmpty()) {
+            departure.onClosed();
+        }
         socket.add(packet);
         tell(_ -> read());
     }
@@ -157,10 +163,12 @@ final class Accepted implements Shell, Input {
             return;
         }
         target.jobs.addUnknownPops(pops);
+        boolean isAbandoned = !request.operation().onlyReads() && departure.isAbandoned();
         port.node.submit(
-                request,
+                request.of(presence()),
                 reply -> tell(_ -> {
                     if (reply != null) {
+                        departure.onWriteAnswered(isAbandoned, reply);
                         target.jobs.addUnknownPops(isUnknown(reply) ? 0 : -pops);
                         if (pops > 0) {
                             taken.or(Jobs.takenBy(commands, reply));
@@ -208,6 +216,11 @@ final class Accepted implements Shell, Input {
     @Override
     public int pipelinePauseMs() {
         return Port.PAUSE_MS;
+    }
+
+    @Override
+    public Presence presence() {
+        return departure.presence;
     }
 
     @Override

@@ -23,6 +23,8 @@ final class PipelineClient {
     private final Jobs jobs;
     private final Dice dice;
     private final BitSet received = new BitSet();
+    private final long patienceUs;
+    private long sentAtUs;
     private int pipelinesLeft;
     private int sent;
     private int answered;
@@ -41,6 +43,7 @@ final class PipelineClient {
         this.dice = dice;
         this.counter = "count-" + server.sender();
         this.pipelinesLeft = dice.between(1, 5);
+        this.patienceUs = dice.of(20_000, 300_000, Integer.MAX_VALUE);
     }
 
     int succeeded() {
@@ -113,6 +116,7 @@ final class PipelineClient {
             world.schedule().after(gapUs, () -> send(commands.subList(now, commands.size()), packet));
             return;
         }
+        sentAtUs = world.schedule().nowUs();
         if (pipelinesLeft <= 0 && dice.chance(300)) {
             isHalfClosed = true;
             server.receive(List.of());
@@ -125,15 +129,28 @@ final class PipelineClient {
         if (reply != null) {
             onReply(reply.command(), reply.content());
         }
-        if (server.output.hasEnded() || (answered == sent && pipelinesLeft <= 0)) {
+        boolean timesOut = server.port.node.isPaused() && world.schedule().nowUs() - sentAtUs > patienceUs;
+        if (timesOut || server.output.hasEnded() || (answered == sent && pipelinesLeft <= 0)) {
             isOver = true;
-            hasGone |= !server.port.isUp();
+            hasGone |= timesOut || !server.port.isUp();
             checkUnanswered();
             server.receive(List.of());
+            if (timesOut) {
+                discardReplies();
+            }
         } else if (answered == sent) {
             world.schedule().after(dice.of(50, 200_000), this::sendPipeline);
         } else {
             world.schedule().after(reply == null ? 10_000 : reply.sizeBytes(), this::read);
+        }
+    }
+
+    /** The host of a client that has closed resets the connection when a reply arrives. */
+    private void discardReplies() {
+        if (server.output.poll() != null) {
+            abort();
+        } else if (!server.output.hasEnded()) {
+            world.schedule().after(100_000, this::discardReplies);
         }
     }
 

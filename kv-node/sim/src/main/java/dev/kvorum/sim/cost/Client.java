@@ -18,7 +18,9 @@ import dev.kvorum.core.redis.strings.Translation;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.ScriptWords;
@@ -51,6 +53,7 @@ final class Client implements Shell, Input {
     private final int number;
     private final BucketSettings bucket;
     private final LeaderRequests requests;
+    private final Presence presence = new Presence(new LoopStalls(), 0, () -> false);
     private final Gate gate;
     private final FastReader reader = new FastReader();
     private final Connection connection;
@@ -150,7 +153,7 @@ final class Client implements Shell, Input {
 
     @Override
     public void submit(ClientRequest request, Consumer<ClientReply> sink) {
-        node.submit(request, reply -> sink.accept(Objects.requireNonNull(reply)));
+        node.submit(request.of(presence), reply -> sink.accept(Objects.requireNonNull(reply)));
     }
 
     @Override
@@ -178,6 +181,11 @@ final class Client implements Shell, Input {
     @Override
     public int pipelinePauseMs() {
         return 0;
+    }
+
+    @Override
+    public Presence presence() {
+        return presence;
     }
 
     @Override

@@ -247,6 +247,9 @@ public final class LeaderRun {
         if (failovers != null) {
             failovers.onSent(node, to, message);
         }
+        if (connections != null) {
+            connections.onSent(message);
+        }
     }
 
     public void onRequest(Node node, int slot, TransactionMessage message) {

@@ -150,6 +150,9 @@ public final class Loop implements LaneLoop.Shell {
         if (data.hasClients(beforeMs)) {
             background.onClients(node.nowMs(), sample);
         }
+        if (number == 0) {
+            node.stalls().onTick(node.nowMs());
+        }
         step(new ReplicationInput.Tick(node.wallMs()));
         for (LaneMachine machine : data.machines()) {
             if (!machine.clocks().isInDoubt(node.nowMs())) {

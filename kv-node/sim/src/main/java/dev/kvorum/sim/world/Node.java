@@ -16,6 +16,7 @@ import dev.kvorum.core.overload.BackgroundScheduler;
 import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
@@ -43,6 +44,26 @@ public final class Node implements Victim {
     /** Length of a pause after which other nodes may have replaced this node as a home. */
     private static final long MISSED_US = 500_000;
 
+    /** A time for which the process is paused, by the node's monotonic clock. */
+    public static final class Pause {
+        public final long fromMs;
+        private long toMs;
+
+        Pause(long fromMs) {
+            this.fromMs = fromMs;
+            this.toMs = fromMs;
+        }
+
+        /** Its beginning, until the process resumes. */
+        public long toMs() {
+            return toMs;
+        }
+
+        public long lastedMs() {
+            return toMs - fromMs;
+        }
+    }
+
     private final World world;
     private final int index;
     private final Control control;
@@ -56,6 +77,7 @@ public final class Node implements Victim {
     private final Life<Action> life;
     private final TreeMap<Long, Consumer<@Nullable ClientReply>> callers = new TreeMap<>();
     private final List<Loop> loops = new ArrayList<>();
+    private final List<Pause> pauses = new ArrayList<>();
     private final Lanes lanes;
     private RingNode place;
     private Decided decided;
@@ -68,6 +90,7 @@ public final class Node implements Victim {
     private Standing standing = Standing.STARTING;
     private long lastRequestId;
     private boolean serving;
+    private LoopStalls stalls = new LoopStalls();
     private long pausedUs;
     private boolean torn;
     private boolean dead;
@@ -284,8 +307,24 @@ public final class Node implements Victim {
         }
     }
 
+    public boolean isPaused() {
+        return life.isPaused();
+    }
+
+    public List<Pause> pauses() {
+        return pauses;
+    }
+
+    /** What the process that serves knows of its pauses. Clients' connections go by the first event loop. */
+    public LoopStalls stalls() {
+        return stalls;
+    }
+
     @Override
     public void pause() {
+        if (!life.isPaused()) {
+            pauses.add(new Pause(nowMs()));
+        }
         pausedUs = life.isPaused() ? pausedUs : world.schedule().nowUs();
         life.pause();
         world.tell(this, () -> "paused");
@@ -295,6 +334,7 @@ public final class Node implements Victim {
     public void resume() {
         if (life.isPaused()) {
             world.tell(this, () -> "resumed");
+            pauses.getLast().toMs = nowMs();
             if (world.schedule().nowUs() - pausedUs >= MISSED_US) {
                 loops.forEach(Loop::becomeHomeAnew);
             }
@@ -336,6 +376,7 @@ public final class Node implements Victim {
         decided = first;
         place = Objects.requireNonNull(first.ring().node(authority().volume().node()));
         serving = true;
+        stalls = new LoopStalls();
         broker = new BrokerShell(this);
 
         var background = new BackgroundScheduler(BackgroundScheduler.DEFAULT_MIN_PER_MILLE);

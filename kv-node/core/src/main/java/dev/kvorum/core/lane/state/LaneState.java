@@ -20,6 +20,9 @@ import dev.kvorum.core.lane.state.slowstart.SlowStart;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.redis.Subscriptions;
 import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.request.LoopStalls;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
@@ -53,6 +56,7 @@ public final class LaneState implements ShardOutlook, Host {
     public final ReplicationConfig config;
     public final Timers timers = new Timers();
     public final Deferrals deferrals = new Deferrals(this::nextId);
+    public final LoopStalls stalls = new LoopStalls();
     public final Clocks clocks = new Clocks();
     public final Charges charges = new Charges();
     public UnansweredReads unansweredReads = new UnansweredReads();
@@ -147,6 +151,12 @@ public final class LaneState implements ShardOutlook, Host {
 
     public boolean announcesExpiries(int bucket) {
         return trackedExpiries.get(bucket) || (audience.wantsEvents() && audience.wantsExpiries(bucket));
+    }
+
+    /** What is known of the client of a request that is about to be forwarded or proposed (rule C7). */
+    public Presence.State presence(ClientRequest request) {
+        Presence client = request.presence();
+        return client == null ? Presence.State.PRESENT : client.state(nowMs, stalls);
     }
 
     public void beginStep(long stepNowMs, Consumer<? super ReplicationEffect> sink) {

@@ -406,6 +406,7 @@ public final class LongRuns {
             return;
         }
         owner.checkTicket();
+        owner.checkClient();
         boolean isDone = lock.run != null && lock.hasEnded && !owner.isAnswered() && commit(lock, owner, lock.run);
         if (!isDone && lock.run == null && !owner.keys.isLoading() && here.nowMs() >= lock.restsUntilMs) {
             requests.run(owner);

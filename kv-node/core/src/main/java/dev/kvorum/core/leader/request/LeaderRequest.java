@@ -16,6 +16,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.request.TransactionAnswer;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -397,6 +398,13 @@ public final class LeaderRequest {
     public void checkTicket() {
         if (ticket != null && !isAnswered() && !journal.completions.admits(ticket)) {
             ((Leading.Forwardable) call).turnAway(journal.leadership.term);
+        }
+    }
+
+    /** Rule C7: refuses a write that has had no effect yet, if its client has gone during a stall. */
+    public void checkClient() {
+        if (!writes && here.presence(request()) == Presence.State.GONE && !isAnswered()) {
+            answer(Presence.ABANDONED);
         }
     }
 

@@ -95,6 +95,7 @@ public final class Requests {
 
     /** Ends the request's wait. It begins from the top, so whatever has held it up before is checked again. */
     public void run(LeaderRequest job) {
+        job.checkClient();
         job.checkTicket();
         if (!job.endIfAnswered()) {
             job.become(RequestState.RUNNING);

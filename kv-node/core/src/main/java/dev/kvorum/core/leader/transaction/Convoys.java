@@ -318,6 +318,7 @@ final class Convoys {
         /** Whether all members still wait. One that was told of a failure must have no effect. */
         boolean isWhole() {
             members.forEach(LeaderRequest::checkTicket);
+            members.forEach(LeaderRequest::checkClient);
             return members.stream().noneMatch(LeaderRequest::isAnswered);
         }
 

@@ -4,8 +4,10 @@ import dev.kvorum.core.pubsub.BlockedCommand;
 import dev.kvorum.core.pubsub.Topic;
 import dev.kvorum.core.pubsub.WakeCause;
 import dev.kvorum.core.request.ClientReply.Failed;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.step.Invariants;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connection of one client. It decides when the next command runs, when a reply is written, and when the socket is
  * read or closed. The methods {@code onX} are the events of the shell; the other public ones are for commands. All are
- * called on one thread.
+ * called on one thread. A command must not cause an event that runs further commands, such as {@link #onReady}.
  */
 public final class Connection {
     /** For so many times {@code halfRequestTimeoutMs}, the reply to a write is kept although memory is short. */
@@ -27,6 +29,9 @@ public final class Connection {
 
     /** For so long after it has got an element, a worker pops without a probe, which would slow it down. */
     private static final int BUSY_WORKER_MS = 1_000;
+
+    /** How often a write asks again whether its client is present. */
+    private static final int DOUBT_MS = 10;
 
     private enum State {
         OPEN,
@@ -61,6 +66,7 @@ public final class Connection {
     private long writesDelivered;
     private boolean runsAlone;
     private boolean isInTurn;
+    private boolean isRunningCommands;
     private boolean isWriting;
     private boolean isFlushDue;
     private boolean isHeld;
@@ -85,7 +91,7 @@ public final class Connection {
         this.pipeline = new Pipeline(shell, memory, broken, new Pipeline.Listener() {
             @Override
             public boolean readsOn() {
-                return isInTurn && !input.isEmpty();
+                return isRunningCommands && !input.isEmpty();
             }
 
             @Override
@@ -168,6 +174,7 @@ public final class Connection {
 
     /** Bytes have arrived. Unless they are to be discarded, {@code append} is asked to add them to the input. */
     public void onBytes(Runnable append) {
+        requireNoTurn();
         lastReadMs = shell.nowMs();
         if (!isOpen()) {
             mayStillSend = true;
@@ -194,7 +201,7 @@ public final class Connection {
         lastBytesMs = shell.nowMs();
     }
 
-    /** The client has shut down its sending side. The commands that it has sent still run. */
+    /** The client has shut down its sending side. The commands that it has sent still run, but see C7. */
     public void onHalfClosed() {
         isHalfClosed = true;
         isClientGone = shell.nowMs() - lastBytesMs > PROMPT_SHUTDOWN_MS && !input.hasUndelivered();
@@ -295,9 +302,26 @@ public final class Connection {
             if (broken.isOn() && BrokenPipeline.concerns(bucket)) {
                 refuse.accept(broken.refuse());
             } else {
-                command.run();
+                ifPresent(command, refuse);
             }
         });
+    }
+
+    /** Runs a write that does not pass the store, now or after a few ticks, unless its client has gone (C7). */
+    public void ifPresent(Runnable write, Consumer<Failed> refuse) {
+        switch (shell.presence().state(shell.nowMs())) {
+            case PRESENT -> write.run();
+            case GONE -> refuse.accept(Presence.ABANDONED);
+            case IN_DOUBT -> {
+                var _ = shell.after(DOUBT_MS, () -> {
+                    if (pipeline.isStopped()) {
+                        refuse.accept(Pipeline.STOPPED);
+                    } else {
+                        ifPresent(write, refuse);
+                    }
+                });
+            }
+        }
     }
 
     /** Lets later commands wait until the present one, which has queued its reply, is answered. */
@@ -452,13 +476,14 @@ public final class Connection {
     }
 
     private void flushLater() {
-        if (!isInTurn && !isFlushDue && !isClosed()) {
+        if (!isRunningCommands && !isFlushDue && !isClosed()) {
             isFlushDue = true;
             shell.awaitEndOfLoopTurn();
         }
     }
 
     private void goOn() {
+        requireNoTurn();
         if (isClosed()) {
             return;
         }
@@ -485,22 +510,38 @@ public final class Connection {
 
     /** Runs the commands that have arrived, as far as the limits allow. */
     private void turn() {
+        isInTurn = true;
+        boolean hasMore;
+        try {
+            hasMore = runWhileRoomLasts();
+        } finally {
+            isInTurn = false;
+        }
+        endTurn(hasMore);
+    }
+
+    /** A second turn would parse the bytes that the first is just consuming, and could corrupt a value. */
+    private void requireNoTurn() {
+        Invariants.check(!isInTurn, "a connection got an event within its own turn");
+    }
+
+    private boolean runWhileRoomLasts() {
         pipeline.beginTurn();
         boolean hasMore;
         do {
-            isInTurn = true;
+            isRunningCommands = true;
             try {
                 hasMore = runCommands();
                 advance();
             } finally {
-                isInTurn = false;
+                isRunningCommands = false;
                 // An immediate answer must count as one after the turn, or a command that waits for it would never run.
                 pipeline.endTurn();
             }
             beginAlone();
             output.flush();
         } while (hasMore && !mustHold());
-        endTurn(hasMore);
+        return hasMore;
     }
 
     /** Returns true if some commands may be left because a limit was reached. */

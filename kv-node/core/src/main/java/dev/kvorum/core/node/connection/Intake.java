@@ -1,5 +1,7 @@
 package dev.kvorum.core.node.connection;
 
+import dev.kvorum.core.request.Presence;
+
 /**
  * Decides whether a connection reads from its socket while its commands have to wait. Normally it does not, which slows
  * the client down. But many clients send a whole pipeline before they read a reply, and would then wait for ever. So
@@ -36,7 +38,9 @@ final class Intake {
     /** @param lookAgain is called once a paused client may have stalled, of which no event would tell */
     void hold(Runnable lookAgain) {
         long stalledMs = output.stalledMs();
-        if ((stalledMs >= STALL_MS && memory.hasSpareForInput()) || (broken.isOn() && !input.hasCommands())) {
+        // After a stall of the node, the client's close may be stuck behind what the socket had no room for.
+        boolean mustRead = stalledMs >= STALL_MS || shell.presence().state(shell.nowMs()) == Presence.State.IN_DOUBT;
+        if ((mustRead && memory.hasSpareForInput()) || (broken.isOn() && !input.hasCommands())) {
             flow();
         } else if (!isPaused) {
             isPaused = true;

@@ -3,6 +3,7 @@ package dev.kvorum.core.node.connection;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 
@@ -27,6 +28,9 @@ public interface Shell extends Store {
     int pipelinePauseMs();
 
     Gate gate();
+
+    /** Of the connection's client. {@link #submit} must give it to each request (C7). */
+    Presence presence();
 
     /** A number by which a home tells this connection's programs from those of others. */
     int sender();

@@ -418,6 +418,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     private void onTick(long wallMs) {
         here.clocks.onTick(here.nowMs(), wallMs);
         here.slowStart.onTick();
+        here.stalls.onTick(here.nowMs());
         links.onTick();
         claims.onTick();
         here.deferrals.onTick(here.nowMs());

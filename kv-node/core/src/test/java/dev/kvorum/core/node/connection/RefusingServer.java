@@ -6,7 +6,9 @@ import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.ErrorCode;
+import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.request.SampleRequests;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
@@ -28,8 +30,10 @@ final class RefusingServer implements Shell {
 
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparingLong(Timer::dueUs).thenComparingLong(Timer::number));
+    private final Presence presence = new Presence(new LoopStalls(), 0, () -> false);
     private final Gate gate = new Gate(new GateConfig(256, 32 << 20), 0);
     private final Connection connection = new Connection(this, new Commands(), new Socket(), new AmpleMemory());
+    private Runnable inNextCommand = () -> {};
     private long nowUs;
     private long lastTimer;
     private int unparsed;
@@ -40,6 +44,11 @@ final class RefusingServer implements Shell {
 
     void receiveWrite() {
         connection.onBytes(() -> unparsed++);
+    }
+
+    /** The event comes while the parser has the next command's bytes, and has not consumed them yet. */
+    void interruptNextCommand(Runnable event) {
+        inNextCommand = event;
     }
 
     void passTime(long timeUs) {
@@ -106,6 +115,11 @@ final class RefusingServer implements Shell {
     }
 
     @Override
+    public Presence presence() {
+        return presence;
+    }
+
+    @Override
     public Gate gate() {
         return gate;
     }
@@ -154,6 +168,9 @@ final class RefusingServer implements Shell {
     private final class Commands implements Input {
         @Override
         public Attempt runNext() {
+            Runnable event = inNextCommand;
+            inNextCommand = () -> {};
+            event.run();
             unparsed--;
             var reply = new Reply();
             connection.replies().add(reply);

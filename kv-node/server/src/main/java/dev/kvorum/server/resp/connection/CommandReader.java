@@ -71,9 +71,13 @@ final class CommandReader implements Input {
         socket.messageHandler(this::onMessage);
         socket.exceptionHandler(broken -> abort());
         socket.shutdownHandler(stopping -> connection.leave());
+        Runnable halfClosed = loop.onLoop(shell.guarded(Connection::onHalfClosed));
         this.events = SocketEvents.watch(
                 socket.channelHandlerContext(),
-                loop.onLoop(shell.guarded(Connection::onHalfClosed)),
+                () -> {
+                    shell.presence().onClosed(loop.nowMs());
+                    halfClosed.run();
+                },
                 loop.onLoop(shell.onReady));
     }
 

@@ -11,6 +11,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.access.ConnectionAuth;
@@ -19,6 +20,7 @@ import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.DoorBugs;
 import dev.kvorum.server.door.ReplySink;
 import dev.kvorum.server.door.Requests;
+import dev.kvorum.server.net.Presences;
 import dev.kvorum.server.resp.order.LibraryFetch;
 import dev.kvorum.server.resp.wire.RespClient;
 import io.vertx.core.Vertx;
@@ -41,6 +43,7 @@ final class LoopShell implements Shell {
     final RespClient client;
     final Choices choices;
     final Runnable onReady;
+    private final Presence presence;
     private final Runnable onLoopTurnEnded;
     private final Requests store;
 
@@ -48,6 +51,7 @@ final class LoopShell implements Shell {
         this.loop = loop;
         this.client = client;
         this.choices = choices;
+        this.presence = Presences.of(socket.channelHandlerContext().channel(), Presences.stallsOf(loop.context()));
         this.onReady = guarded(Connection::onReady);
         this.onLoopTurnEnded = guarded(Connection::onLoopTurnEnded);
         this.output = new RespOutput(socket, client, loop, loop.onLoop(onReady), guarded(Connection::breakOff));
@@ -66,7 +70,8 @@ final class LoopShell implements Shell {
     }
 
     @Override
-    public void submit(ClientRequest request, Consumer<ClientReply> sink) {
+    public void submit(ClientRequest asked, Consumer<ClientReply> sink) {
+        ClientRequest request = asked.of(presence);
         ReplySink told = reply -> {
             try {
                 sink.accept(reply);
@@ -117,6 +122,11 @@ final class LoopShell implements Shell {
     @Override
     public Gate gate() {
         return loop.requests().gate();
+    }
+
+    @Override
+    public Presence presence() {
+        return presence;
     }
 
     @Override

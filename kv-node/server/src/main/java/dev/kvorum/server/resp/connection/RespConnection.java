@@ -2,6 +2,7 @@ package dev.kvorum.server.resp.connection;
 
 import dev.kvorum.core.node.connection.Connection;
 import dev.kvorum.core.node.connection.Pipeline;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.server.resp.wire.InputBuffer;
 import dev.kvorum.server.resp.wire.Reply;
@@ -34,6 +35,10 @@ public final class RespConnection {
 
     public Pipeline pipeline() {
         return shell.machine.pipeline();
+    }
+
+    public Presence presence() {
+        return shell.presence();
     }
 
     public RespLoop loop() {

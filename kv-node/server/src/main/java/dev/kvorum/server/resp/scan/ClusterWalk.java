@@ -195,7 +195,7 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         return connection
                 .loop()
                 .walks()
-                .runShared(keyNumber, _ -> leaders.clear(keyNumber))
+                .runShared(keyNumber, _ -> leaders.clear(keyNumber, connection.presence()))
                 .onSuccess(_ -> noteSharedDeletions(startNs));
     }
 

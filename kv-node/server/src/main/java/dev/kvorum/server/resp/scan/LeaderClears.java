@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.lane.WatchMessage.Clear;
 import dev.kvorum.core.lane.WatchMessage.ClearSince;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
+import dev.kvorum.core.request.Presence;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.server.door.NodeView;
@@ -46,21 +47,29 @@ public final class LeaderClears {
      *
      * @param keyNumber that of one database, or the number that covers all
      */
-    public Future<Void> clear(int keyNumber) {
-        return clear(keyNumber, SlotRange.ALL, Clock.nowMs());
+    public Future<Void> clear(int keyNumber, Presence client) {
+        return clear(keyNumber, SlotRange.ALL, Clock.nowMs(), client);
     }
 
     /** The slots may have been split since the previous attempt. */
-    private Future<Void> clear(int keyNumber, SlotRange within, long sinceMs) {
+    private Future<Void> clear(int keyNumber, SlotRange within, long sinceMs, Presence client) {
         List<Future<Void>> each = shards.shardsOf(keyNumber).stream()
                 .filter(within::overlaps)
-                .map(slots -> ask(new Clear(slots, keyNumber, ClearSince.NONE), sinceMs))
+                .map(slots -> ask(new Clear(slots, keyNumber, ClearSince.NONE), sinceMs, client))
                 .toList();
         return Future.join(each).mapEmpty();
     }
 
-    private Future<Void> ask(Clear question, long sinceMs) {
+    private Future<Void> ask(Clear question, long sinceMs, Presence client) {
         Context loop = Objects.requireNonNull(Vertx.currentContext());
+        Presence.State state = client.state(Clock.nowMs());
+        if (state == Presence.State.GONE) {
+            return Future.failedFuture(
+                    new Refusal("ERR timeout the client closed the connection while the node stalled,"
+                            + " so some keys may be left"));
+        } else if (state == Presence.State.IN_DOUBT) {
+            return loop.owner().timer(PAUSE_MS).compose(_ -> ask(question, sinceMs, client));
+        }
         Promise<WatchMessage.Answer> answered = Promise.promise();
         node.leaders().ask(question, answer -> loop.runOnContext(_ -> answered.complete(answer)));
         return answered.future().compose(answer -> {
@@ -69,12 +78,14 @@ public final class LeaderClears {
             }
             boolean isBusy = answer == Unanswered.OVERLOADED;
             if (answer instanceof ClearSince since && Clock.nowMs() - sinceMs < BUSY_MS) {
-                return ask(new Clear(question.slots(), question.bucket(), since), sinceMs);
+                return ask(new Clear(question.slots(), question.bucket(), since), sinceMs, client);
             }
             if (Clock.nowMs() - sinceMs >= (isBusy ? BUSY_MS : LEADER_MS)) {
                 return Future.failedFuture(isBusy ? busy(question.slots()) : leaderless(question.slots()));
             }
-            return loop.owner().timer(PAUSE_MS).compose(_ -> clear(question.bucket(), question.slots(), sinceMs));
+            return loop.owner()
+                    .timer(PAUSE_MS)
+                    .compose(_ -> clear(question.bucket(), question.slots(), sinceMs, client));
         });
     }
 

@@ -1,0 +1,86 @@
+package dev.kvorum.core.request;
+
+import dev.kvorum.core.request.ClientReply.Failed;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Whether a client still waits for its writes. One that closes its connection while the node stalls has timed out, and
+ * has probably written newer values through another node. Outside a stall a close means nothing, because it looks like
+ * the end of the sending side, after which {@code nc} still awaits its replies.
+ *
+ * <p>A write carries this on its client's node, and each part that would forward or propose it asks first (rule C7).
+ * May be used from any thread.
+ */
+public final class Presence {
+
+    public static final Failed ABANDONED = Failed.notApplied(
+            ErrorCode.TIMEOUT,
+            "this write was not run, because its client closed the connection while the node stalled");
+
+    private static final long OPEN = Long.MAX_VALUE;
+
+    /** What is known of the client. */
+    public enum State {
+        PRESENT,
+        /** Only reading the socket shows that TLS or a stream of HTTP/2 has ended. The write must wait a few ticks. */
+        IN_DOUBT,
+        GONE
+    }
+
+    private final LoopStalls loop;
+    private final long openedMs;
+    private final BooleanSupplier hasClosed;
+    private volatile long closedMs = OPEN;
+    private volatile boolean isGone;
+
+    /**
+     * @param loop the event loop that reads the connection
+     * @param openedMs when the host took the connection, which may be long before the process did
+     * @param hasClosed whether the client's close has reached the host, even behind unread bytes. It is asked only
+     *     around a stall, and on any thread
+     */
+    public Presence(LoopStalls loop, long openedMs, BooleanSupplier hasClosed) {
+        this.loop = loop;
+        this.openedMs = openedMs;
+        this.hasClosed = hasClosed;
+    }
+
+    /** The presence of one stream of this connection, which its client can end by itself. */
+    public Presence ofStream(BooleanSupplier hasEnded) {
+        return new Presence(loop, openedMs, () -> hasEnded.getAsBoolean() || hasClosed.getAsBoolean());
+    }
+
+    /** The event loop has seen the client close the connection, or its sending side. */
+    public void onClosed(long nowMs) {
+        if (closedMs == OPEN) {
+            closedMs = nowMs;
+            noteIfGone(loop, nowMs);
+        }
+    }
+
+    /** For the connection's own event loop. */
+    public State state(long nowMs) {
+        noteIfGone(loop, nowMs);
+        return isGone ? State.GONE : loop.isBehind(nowMs) ? State.IN_DOUBT : State.PRESENT;
+    }
+
+    /** For a lane, whose event loop may have stalled alone. */
+    public State state(long nowMs, LoopStalls ofLane) {
+        noteIfGone(ofLane, nowMs);
+        return state(nowMs);
+    }
+
+    private void noteIfGone(LoopStalls stalls, long nowMs) {
+        long seenMs = closedMs;
+        if (!isGone
+                && stalls.hasOutlasted(openedMs, seenMs == OPEN ? nowMs : seenMs, nowMs)
+                && (seenMs != OPEN || hasClosed.getAsBoolean())) {
+            isGone = true;
+        }
+    }
+
+    @Override
+    public String toString() {
+        return isGone ? "gone" : "present";
+    }
+}
