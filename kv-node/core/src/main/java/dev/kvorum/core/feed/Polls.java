@@ -56,6 +56,7 @@ final class Polls {
             case Poll poll -> onPoll(shard, poll, door);
             case WatchMessage.Clear clear -> leading.clear(shard, clear, door);
             case WatchMessage.FindLogEnd find -> logs.onFindEnd(shard, find, door);
+            case WatchMessage.FindSharedLogEnd find -> logs.onFindEnd(shard, find, door);
             case WatchMessage.ReadLog read -> logs.onRead(shard, read, door);
             case WatchMessage.CountReplicas _, WatchMessage.CountKeys _ ->
                 throw new IllegalArgumentException("that is no flush or poll");

@@ -11,11 +11,12 @@ import dev.kvorum.core.lane.WatchMessage.Unanswered;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The latest changed keys of one bucket in one shard and term, for all nodes whose clients track the bucket. Unlike a
+ * The latest changed keys of some buckets in one shard and term, for all nodes whose clients track them. Unlike a
  * {@link Feed}, it has no values, and a reader that has missed changes cannot catch up.
  */
 final class TrackingLog {
@@ -28,24 +29,29 @@ final class TrackingLog {
 
     private record Held(LogPosition after, Consumer<Answer> door, long endMs) {}
 
-    final int bucket;
-
     private final LaneState here;
     private final ArrayDeque<KeyChange> changes = new ArrayDeque<>();
     private final ArrayDeque<Held> held = new ArrayDeque<>(1);
+
+    /** By base number. A bucket leaves the first two when no question has named it for a whole lease. */
+    private final BitSet logged = new BitSet();
+
+    private final BitSet expiring = new BitSet();
+    private final BitSet renewed = new BitSet();
+    private final BitSet renewedExpiring = new BitSet();
+    private long leaseBeganMs;
     private LogPosition end;
     private long bytes;
     private long askedMs;
     private long agedMs;
     private long agedOffset;
-    private long expiriesUntilMs = Long.MIN_VALUE;
 
-    TrackingLog(LaneState here, int bucket) {
+    TrackingLog(LaneState here) {
         this.here = here;
-        this.bucket = bucket;
         this.end = new LogPosition(here.session(), here.nextId(), 0);
         this.askedMs = here.nowMs();
         this.agedMs = askedMs;
+        this.leaseBeganMs = askedMs;
     }
 
     LogPosition end() {
@@ -56,19 +62,34 @@ final class TrackingLog {
         return here.nowMs() - askedMs > LEASE_MS;
     }
 
-    boolean logsExpiries() {
-        return here.nowMs() < expiriesUntilMs;
+    void noteExpiries() {
+        here.trackedExpiries.or(expiring);
     }
 
-    void renew(boolean logsExpiries) {
+    void renew(BitSet buckets, BitSet withExpiries) {
         askedMs = here.nowMs();
-        expiriesUntilMs = logsExpiries ? askedMs + LEASE_MS : expiriesUntilMs;
+        logged.or(buckets);
+        renewed.or(buckets);
+        expiring.or(withExpiries);
+        renewedExpiring.or(withExpiries);
+    }
+
+    /** A reader that has only been slow must learn that it misses changes from here on. */
+    void endLeases() {
+        if (here.nowMs() - leaseBeganMs > LEASE_MS) {
+            leaseBeganMs = here.nowMs();
+            logged.stream().filter(bucket -> !renewed.get(bucket)).forEach(bucket -> note(bucket, KeyChange.UNLOGGED));
+            logged.and(renewed);
+            expiring.and(renewedExpiring);
+            renewed.clear();
+            renewedExpiring.clear();
+        }
     }
 
     void onDecided(List<StoredObject> objects) {
         int before = changes.size();
         for (StoredObject stored : objects) {
-            if (Key.covers(bucket, stored.key().bucket())) {
+            if (!stored.key().isHidden() && logged.get(stored.key().baseBucket())) {
                 changes.add(new KeyChange(stored.key(), stored.object().highestHlc()));
                 bytes += changes.getLast().weightBytes();
             }
@@ -77,6 +98,19 @@ final class TrackingLog {
             end = end.plus(changes.size() - before);
             release(Long.MAX_VALUE);
         }
+    }
+
+    void onCleared(int baseBucket) {
+        if (logged.get(baseBucket)) {
+            note(baseBucket, KeyChange.FLUSHED);
+        }
+    }
+
+    private void note(int baseBucket, long event) {
+        changes.add(new KeyChange(new Key(baseBucket, new byte[0]), event));
+        bytes += changes.getLast().weightBytes();
+        end = end.plus(1);
+        release(Long.MAX_VALUE);
     }
 
     long bytes() {

@@ -4,32 +4,44 @@ import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.WatchMessage.Answer;
 import dev.kvorum.core.lane.WatchMessage.FindLogEnd;
+import dev.kvorum.core.lane.WatchMessage.FindSharedLogEnd;
 import dev.kvorum.core.lane.WatchMessage.ReadLog;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link TrackingLog}s of the shards that a lane leads, within a bounded amount of memory. */
+/**
+ * The {@link TrackingLog}s of the shards that a lane leads, within a bounded amount of memory. Each event loop asks for
+ * the own logs of only a few sharded buckets, and for the shards' shared logs beyond those.
+ */
 final class TrackingLogs implements Leading.Listener {
 
     /** For all logs of the lane, and for one answer. */
     static final int MAX_BYTES = 2 << 20;
 
-    private static final int MAX_LOGS = 4_096;
+    private static final int MAX_LOGS = 16_384;
     private static final int MAX_WAITING = 4_096;
     private static final byte[] NO_NAME = {};
+
+    /** Stands in the place of a bucket's key number for the shared log. */
+    private static final int SHARED = -1;
 
     /** A question for the end of a log. It waits for a majority's confirmation of the term, and then for rounds. */
     private static final class Search {
         final int shard;
-        final FindLogEnd question;
+        final int log;
+        final FindSharedLogEnd question;
         final Consumer<Answer> door;
         final OwnRead confirmation;
 
@@ -38,8 +50,9 @@ final class TrackingLogs implements Leading.Listener {
 
         boolean hasFailed;
 
-        Search(LaneState here, Leading leading, int shard, FindLogEnd question, Consumer<Answer> door) {
+        Search(LaneState here, Leading leading, int shard, int log, FindSharedLogEnd question, Consumer<Answer> door) {
             this.shard = shard;
+            this.log = log;
             this.question = question;
             this.door = door;
             // Any read is answered only after a confirmation (rule 8). No write has this key, so it meets no lock.
@@ -65,12 +78,27 @@ final class TrackingLogs implements Leading.Listener {
     }
 
     void onFindEnd(int shard, FindLogEnd question, Consumer<Answer> door) {
+        var logged = new BitSet();
+        logged.set(Key.baseOf(question.bucket()));
+        BitSet expiring = question.logsExpiries() ? logged : new BitSet();
+        search(
+                shard,
+                question.bucket(),
+                new FindSharedLogEnd(question.bucket(), question.slots(), logged, expiring),
+                door);
+    }
+
+    void onFindEnd(int shard, FindSharedLogEnd question, Consumer<Answer> door) {
+        search(shard, SHARED, question, door);
+    }
+
+    private void search(int shard, int log, FindSharedLogEnd question, Consumer<Answer> door) {
         if (!isTrackable(question.bucket())) {
             door.accept(Unanswered.UNAVAILABLE);
         } else if (searches.size() >= MAX_WAITING) {
             door.accept(Unanswered.OVERLOADED);
         } else {
-            var search = new Search(here, leading, shard, question, door);
+            var search = new Search(here, leading, shard, log, question, door);
             searches.add(search);
             leading.take(shard, search.confirmation);
         }
@@ -82,7 +110,8 @@ final class TrackingLogs implements Leading.Listener {
     }
 
     void onRead(int shard, ReadLog read, Consumer<Answer> door) {
-        TrackingLog log = find(shard, read.bucket());
+        TrackingLog shared = find(shard, SHARED);
+        TrackingLog log = shared != null && read.after().isInLogOf(shared.end()) ? shared : find(shard, read.bucket());
         if (log == null) {
             door.accept(Unanswered.FORGOTTEN);
         } else {
@@ -128,14 +157,25 @@ final class TrackingLogs implements Leading.Listener {
         }
     }
 
-    /** Its readers then have a gap, and tell their clients to drop everything. */
+    /** Readers of an older release know no note of a flush, so they get a gap. */
     @Override
     public void onCleared(int shard, int bucket) {
         Map<Integer, TrackingLog> ofShard = byShardAndBucket.get(shard);
-        TrackingLog log = ofShard == null ? null : ofShard.remove(Key.inAllDatabases(bucket));
-        if (log != null) {
-            close(log);
+        if (ofShard != null && here.table().has(Feature.SHARED_TRACKING)) {
+            ofShard.values().forEach(log -> change(log, () -> log.onCleared(Key.baseOf(bucket))));
+        } else if (ofShard != null) {
+            // A node that knows of the new level earlier may have opened the shared one.
+            Stream.of(Key.inAllDatabases(bucket), SHARED)
+                    .map(ofShard::remove)
+                    .filter(Objects::nonNull)
+                    .forEach(this::close);
         }
+    }
+
+    private void change(TrackingLog log, Runnable change) {
+        bytes -= log.bytes();
+        change.run();
+        bytes += log.bytes();
     }
 
     @Override
@@ -164,31 +204,25 @@ final class TrackingLogs implements Leading.Listener {
         if (search.hasFailed) {
             search.door.accept(Unanswered.UNAVAILABLE);
         } else if (search.isDecided != null && search.isDecided.getAsBoolean()) {
-            search.door.accept(endOf(search.shard, search.question));
+            search.door.accept(endOf(search));
         } else {
             return false;
         }
         return true;
     }
 
-    private Answer endOf(int shard, FindLogEnd question) {
-        TrackingLog log = find(shard, question.bucket());
-        if (log == null && logs >= MAX_LOGS) {
+    private Answer endOf(Search search) {
+        TrackingLog log = find(search.shard, search.log);
+        if (log == null && logs >= MAX_LOGS && search.log != SHARED) {
             return Unanswered.OVERLOADED;
         } else if (log == null) {
-            log = new TrackingLog(here, question.bucket());
-            byShardAndBucket.computeIfAbsent(shard, _ -> new TreeMap<>()).put(log.bucket, log);
+            log = new TrackingLog(here);
+            byShardAndBucket.computeIfAbsent(search.shard, _ -> new TreeMap<>()).put(search.log, log);
             logs++;
         }
-        log.renew(question.logsExpiries());
-        noteExpiries(log);
+        log.renew(search.question.logged(), search.question.expiring());
+        log.noteExpiries();
         return log.end();
-    }
-
-    private void noteExpiries(TrackingLog log) {
-        if (log.logsExpiries()) {
-            here.trackedExpiries.set(Key.baseOf(log.bucket));
-        }
     }
 
     void look() {
@@ -196,19 +230,20 @@ final class TrackingLogs implements Leading.Listener {
         searches.forEach(search -> search.hasFailed |= search.confirmation.isLate());
         here.trackedExpiries.clear();
         for (Map<Integer, TrackingLog> ofShard : byShardAndBucket.values()) {
-            for (TrackingLog log : List.copyOf(ofShard.values())) {
-                if (log.isAbandoned() || !isTrackable(log.bucket)) {
-                    ofShard.remove(log.bucket);
-                    close(log);
-                } else {
-                    log.release(here.nowMs());
-                    bytes -= log.bytes();
-                    log.dropOld();
-                    bytes += log.bytes();
-                    noteExpiries(log);
-                }
-            }
+            ofShard.entrySet().removeIf(entry -> closeOrAge(entry.getKey(), entry.getValue()));
         }
         byShardAndBucket.values().removeIf(Map::isEmpty);
+    }
+
+    private boolean closeOrAge(int bucket, TrackingLog log) {
+        if (log.isAbandoned() || (bucket != SHARED && !isTrackable(bucket))) {
+            close(log);
+            return true;
+        }
+        log.release(here.nowMs());
+        change(log, log::dropOld);
+        change(log, log::endLeases);
+        log.noteExpiries();
+        return false;
     }
 }

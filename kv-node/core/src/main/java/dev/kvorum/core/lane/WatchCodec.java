@@ -12,6 +12,7 @@ import dev.kvorum.core.lane.WatchMessage.CountKeys;
 import dev.kvorum.core.lane.WatchMessage.CountReplicas;
 import dev.kvorum.core.lane.WatchMessage.Counted;
 import dev.kvorum.core.lane.WatchMessage.FindLogEnd;
+import dev.kvorum.core.lane.WatchMessage.FindSharedLogEnd;
 import dev.kvorum.core.lane.WatchMessage.Flush;
 import dev.kvorum.core.lane.WatchMessage.FlushToList;
 import dev.kvorum.core.lane.WatchMessage.Flushed;
@@ -41,6 +42,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.BitSet;
 
 /** The part of {@link ReplicationCodec} for a {@link WatchMessage}. A byte after the id tells which it is. */
 final class WatchCodec {
@@ -71,6 +73,7 @@ final class WatchCodec {
     private static final int CLEAR_SINCE = 22;
     private static final int CLEARED = 23;
     private static final int MARKED = 24;
+    private static final int FIND_SHARED_LOG_END = 25;
 
     private WatchCodec() {}
 
@@ -102,6 +105,11 @@ final class WatchCodec {
             case FindLogEnd find -> {
                 find.slots().write(out.putByte(FIND_LOG_END).putVar(find.bucket()));
                 out.putByte(find.logsExpiries() ? 1 : 0);
+            }
+            case FindSharedLogEnd find -> {
+                find.slots().write(out.putByte(FIND_SHARED_LOG_END).putVar(find.bucket()));
+                out.putBytes(find.logged().toByteArray())
+                        .putBytes(find.expiring().toByteArray());
             }
             case ReadLog read -> {
                 read.slots().write(out.putByte(READ_LOG).putVar(read.bucket()));
@@ -166,6 +174,10 @@ final class WatchCodec {
             case COUNTED -> new FromLeader(id, new Counted((int) in.getVar()));
             case FIND_LOG_END ->
                 new ToLeader(id, new FindLogEnd((int) in.getVar(), SlotRange.read(in), in.getByte() == 1));
+            case FIND_SHARED_LOG_END ->
+                new ToLeader(
+                        id,
+                        new FindSharedLogEnd((int) in.getVar(), SlotRange.read(in), readBuckets(in), readBuckets(in)));
             case READ_LOG ->
                 new ToLeader(
                         id,
@@ -229,6 +241,10 @@ final class WatchCodec {
 
     private static WireWriter writePosition(LogPosition position, WireWriter out) {
         return out.putLong(position.session()).putLong(position.logId()).putVar(position.offset());
+    }
+
+    private static BitSet readBuckets(WireReader in) {
+        return BitSet.valueOf(in.getBytes()).get(0, Key.BUCKETS);
     }
 
     private static LogPosition readPosition(WireReader in) {

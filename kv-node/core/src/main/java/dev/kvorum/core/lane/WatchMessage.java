@@ -9,6 +9,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -84,6 +85,15 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
     record FindLogEnd(int bucket, SlotRange slots, boolean logsExpiries) implements Question {}
 
     /**
+     * A {@link FindLogEnd} for the log that buckets share. Nobody changes the sets. Needs feature level 23.
+     *
+     * @param bucket the key number of any of them
+     * @param logged the base numbers of the buckets whose changes the log must have from its present end on
+     * @param expiring those whose values the leader must delete when they expire
+     */
+    record FindSharedLogEnd(int bucket, SlotRange slots, BitSet logged, BitSet expiring) implements Question {}
+
+    /**
      * Asks for the changes that follow a position. Needs feature level 20.
      *
      * @param lag only without lag may the leader wait for a change
@@ -146,7 +156,7 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
     record StillCounting(long sinceMs) implements Answer {}
 
     /**
-     * A place in the log of one bucket's changed keys in one shard and term.
+     * A place in a log of changed keys in one shard and term.
      *
      * @param session of the leader's lane. With {@code logId}, it names the log in the cluster
      * @param offset how many changes were logged before
@@ -165,8 +175,14 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
     /** The changes that follow the position of a {@link ReadLog}, without a gap. */
     record Logged(List<KeyChange> changes) implements Answer {}
 
-    /** A key has got a new value, or was deleted. */
+    /** A key has got a new value, or was deleted. From feature level 23 on, a negative revision is about its bucket. */
     record KeyChange(Key key, long revision) {
+
+        /** A database of the bucket was flushed in this shard. */
+        public static final long FLUSHED = -1;
+
+        /** The shared log has no further changes of the bucket, until a {@link FindSharedLogEnd} names it again. */
+        public static final long UNLOGGED = -2;
 
         /** About what it takes on the heap. */
         public int weightBytes() {

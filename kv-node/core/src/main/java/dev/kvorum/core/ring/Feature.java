@@ -130,7 +130,9 @@ public enum Feature {
     /** A bucket may be marked as created for a user, which keeps anonymous clients out of it. */
     PRIVATE_BUCKETS(23),
     /** Nodes pin cuts for an export, and read from them. It is enough that all nodes support this level. */
-    SNAPSHOTS(23);
+    SNAPSHOTS(23),
+    /** Many buckets share one log of changed keys in each shard, and the logs tell of flushes. */
+    SHARED_TRACKING(23);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 23;

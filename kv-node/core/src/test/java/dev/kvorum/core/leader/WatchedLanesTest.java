@@ -23,6 +23,7 @@ import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +160,40 @@ class WatchedLanesTest {
         nodes.lost = _ -> false;
         nodes.run(1_000);
         assertThat(answers).singleElement().isInstanceOf(WatchMessage.LogPosition.class);
+    }
+
+    @Test
+    void theSharedTrackingLogHasTheBucketsThatAreAskedForAndSaysWhenOneLapses() {
+        SlotRange slots = SlotRange.ofSlot(key("k").slot());
+        var both = new WatchMessage.FindSharedLogEnd(0, slots, BitSet.valueOf(new long[] {0b11}), new BitSet());
+        var other = new WatchMessage.FindSharedLogEnd(0, slots, BitSet.valueOf(new long[] {0b10}), new BitSet());
+        write("k", new Operation.Add(1));
+        var start = (WatchMessage.LogPosition) askLeader(both);
+        write("k", new Operation.Add(1));
+        assertThat(readLog(slots, start))
+                .extracting(WatchMessage.KeyChange::key)
+                .containsExactly(key("k"));
+
+        for (int seconds = 0; seconds < 45; seconds += 5) {
+            askLeader(other);
+            nodes.run(5_000);
+        }
+        write("k", new Operation.Add(1));
+        assertThat(readLog(slots, start.plus(2))).isEmpty();
+        assertThat(askLeader(both)).isEqualTo(start.plus(2));
+    }
+
+    private List<WatchMessage.KeyChange> readLog(SlotRange slots, WatchMessage.LogPosition after) {
+        return ((WatchMessage.Logged) askLeader(new WatchMessage.ReadLog(0, slots, after, WatchMessage.Lag.SOME)))
+                .changes();
+    }
+
+    private WatchMessage.Answer askLeader(WatchMessage.Question question) {
+        List<WatchMessage.Answer> answers = new ArrayList<>();
+        nodes.tell(DOOR, new ReplicationInput.AskLeader(askers.size(), 0, question));
+        askers.add(answers::add);
+        nodes.run(50);
+        return answers.getFirst();
     }
 
     @Test

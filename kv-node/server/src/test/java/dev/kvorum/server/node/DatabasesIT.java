@@ -266,6 +266,7 @@ class DatabasesIT extends OnRealNodes {
 
             assertThat(admin.job("POST", "backups", "{}").getString("phase")).isEqualTo("completed");
             assertThat(caching.reply()).isEqualTo(">2 $10 invalidate _");
+            assertThat(caching.reply()).isEqualTo(">2 $10 invalidate *1 $7 {t}9999");
             assertThat(watching.ask(parse("MULTI;SET {t}9998 v;EXEC"))).endsWith("*-1");
         }
         assertThat(restoreInto("ada").getLong("keys")).isOne();

@@ -37,6 +37,7 @@ public final class CachingClients {
     private final int maxKeys;
     private final int pingsPerMille;
     private final int lossPerMille;
+    private final int maxOwnLogs;
     private @Nullable Door door;
     private boolean readsOn = true;
     private boolean isCalm;
@@ -50,6 +51,7 @@ public final class CachingClients {
         // Their proofs would hide a reader that asks for none by itself.
         this.pingsPerMille = dice.of(0, 20, 200);
         this.lossPerMille = dice.of(0, 0, 20);
+        this.maxOwnLogs = dice.of(0, 1);
     }
 
     public void begin() {
@@ -150,6 +152,11 @@ public final class CachingClients {
         }
 
         @Override
+        public int maxOwnLogs() {
+            return maxOwnLogs;
+        }
+
+        @Override
         public boolean isDeleted(int baseBucket) {
             return node.decided().buckets().get(baseBucket).isDeleted();
         }
@@ -234,10 +241,11 @@ public final class CachingClients {
             }
 
             void takeInvalidations() {
-                if (cache.isDue()) {
+                while (cache.isDue()) {
                     ClientCache.Invalidations due = cache.take(tracker.mark());
                     world.tellClient(() -> this + " gets " + due);
-                    values.invalidate(due);
+                    // As Redisson and Lettuce do, a client without prefixes ignores the message to forget everything.
+                    values.invalidate(tracksPrefix ? due : new ClientCache.Invalidations(false, due.messages()));
                 }
             }
 

@@ -40,6 +40,7 @@ public record Decided(long number, Ring ring, List<Row> rows, AuthorityState sta
                 && feature != Feature.COMMON_KEYS
                 && feature != Feature.CLEARING
                 && feature != Feature.MEDIAN_CLOCK
+                && feature != Feature.SHARED_TRACKING
                 && !state.features().contains(feature));
         return new ReplicationInput.RingChanged(
                 ring,

@@ -14,10 +14,16 @@ import java.util.TreeSet;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One client of a {@link Tracker}: the prefixes that it has asked for, and what it has yet to be told. */
+/**
+ * One client of a {@link Tracker}: the prefixes that it has asked for, and what it has yet to be told. Some libraries
+ * ignore the message to forget everything, so a client without prefixes also gets the names of all that it has read.
+ */
 public final class ClientCache {
 
-    /** A client for which more is due is told to forget everything instead. */
+    /** Names are taken in batches of this weight, because all keys of a cache may become due at once. */
+    static final int BATCH_BYTES = 256 << 10;
+
+    /** A client with prefixes for which more is due is told to forget everything instead. */
     private static final int MAX_DUE_BYTES = 2 << 20;
 
     private static final int MAX_OWN_BYTES = 64 << 10;
@@ -38,12 +44,10 @@ public final class ClientCache {
     /**
      * What a client must forget.
      *
-     * @param isAll if true, there are no messages
+     * @param isAll whether it must first forget everything
      * @param messages in each, the names of one prefix that one request has changed, or else a single name
      */
-    public record Invalidations(boolean isAll, List<List<Key>> messages) {
-        public static final Invalidations ALL = new Invalidations(true, List.of());
-    }
+    public record Invalidations(boolean isAll, List<List<Key>> messages) {}
 
     final Client client;
 
@@ -116,6 +120,11 @@ public final class ClientCache {
         return isAllDue || !due.isEmpty();
     }
 
+    /** Whether a name that was due at this mark has not been taken. */
+    public boolean isDueAt(long mark) {
+        return !due.isEmpty() && due.firstEntry().getValue() <= mark;
+    }
+
     long dueBytes() {
         return dueBytes;
     }
@@ -126,10 +135,10 @@ public final class ClientCache {
             return;
         }
         boolean wasDue = isDue();
-        if (!isAllDue && due.putIfAbsent(change, mark) == null) {
+        if ((!isAllDue || prefixes.isEmpty()) && due.putIfAbsent(change, mark) == null) {
             chargeDue(change.weightBytes());
         }
-        if (dueBytes > MAX_DUE_BYTES) {
+        if (dueBytes > MAX_DUE_BYTES && !prefixes.isEmpty()) {
             invalidateAll();
         } else if (!wasDue) {
             client.onDue();
@@ -139,11 +148,19 @@ public final class ClientCache {
     void invalidateAll() {
         boolean wasDue = isDue();
         isAllDue = true;
-        due.clear();
-        chargeDue(-dueBytes);
+        if (!prefixes.isEmpty()) {
+            dropBacklog();
+        }
         if (!wasDue) {
             client.onDue();
         }
+    }
+
+    /** Replaces the names that are due by the message to forget everything. */
+    void dropBacklog() {
+        isAllDue = true;
+        due.clear();
+        chargeDue(-dueBytes);
     }
 
     /** Returns false if the logs have not brought this change of the client yet. */
@@ -161,17 +178,16 @@ public final class ClientCache {
     }
 
     /**
-     * Takes what was due at this mark. The client must get it behind the replies to all reads that the tracker has
-     * heard of. To be spared its own writes, it should first await the replies that it was owed at the mark.
+     * Takes a batch of what was due at this mark. The client must get it behind the replies to all reads that the
+     * tracker has heard of. To be spared its own writes, it should first await the replies that it was owed at the mark.
      */
     public Invalidations take(long mark) {
-        if (isAllDue) {
-            isAllDue = false;
-            return Invalidations.ALL;
-        }
+        boolean isAll = isAllDue;
+        isAllDue = false;
+        long restBytes = dueBytes - BATCH_BYTES;
         List<List<Key>> messages = new ArrayList<>();
         KeyChange last = null;
-        while (!due.isEmpty() && due.firstEntry().getValue() <= mark) {
+        while (isDueAt(mark) && dueBytes > restBytes) {
             KeyChange change = due.pollFirstEntry().getKey();
             chargeDue(-change.weightBytes());
             if (last == null || !shareMessage(last, change)) {
@@ -180,7 +196,7 @@ public final class ClientCache {
             messages.getLast().add(change.key());
             last = change;
         }
-        return new Invalidations(false, messages);
+        return new Invalidations(isAll, messages);
     }
 
     private boolean shareMessage(KeyChange one, KeyChange other) {

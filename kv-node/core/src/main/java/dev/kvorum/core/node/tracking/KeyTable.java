@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.WatchMessage.KeyChange;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,10 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyTable<C> {
 
-    private static final int ENTRY_BYTES = 288;
+    private static final int ENTRY_BYTES = 296;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** The entries of one key form a list. */
+    /** A gap concerns one shard, and must not take as long as all keys. So entries are also listed by groups of slots. */
+    private static final int GROUP_SLOTS = 64;
+
+    /** The entries of one key form a list, and so do those of one group. */
     private static final class Entry<C> {
         final Key key;
         final C client;
@@ -36,6 +41,12 @@ final class KeyTable<C> {
 
         @Nullable
         Entry<C> next;
+
+        @Nullable
+        Entry<C> previousInGroup;
+
+        @Nullable
+        Entry<C> nextInGroup;
 
         Entry(Key key, C client, long number) {
             this.key = key;
@@ -52,6 +63,8 @@ final class KeyTable<C> {
     private final Map<C, Map<Key, Entry<C>>> byClient = new LinkedHashMap<>();
     private final TreeSet<Entry<C>> byExpiry = new TreeSet<>(
             Comparator.<Entry<C>>comparingLong(entry -> entry.expiresAtMs).thenComparingLong(entry -> entry.number));
+    private final List<@Nullable Entry<C>> byGroup =
+            new ArrayList<>(Collections.nCopies(SlotRange.ALL.size() / GROUP_SLOTS, null));
     private long lastNumber;
     private long entries;
     private long bytes;
@@ -95,13 +108,18 @@ final class KeyTable<C> {
         if (entry.next != null) {
             entry.next.previous = entry;
         }
+        entry.nextInGroup = byGroup.set(key.slot() / GROUP_SLOTS, entry);
+        if (entry.nextInGroup != null) {
+            entry.nextInGroup.previousInGroup = entry;
+        }
         entries++;
         bytes += weight(key);
         return entry;
     }
 
+    /** The name counts twice, so that an eviction frees memory although the name is then due. */
     private static long weight(Key key) {
-        return ENTRY_BYTES + (long) key.bytes().length;
+        return ENTRY_BYTES + 2L * key.bytes().length;
     }
 
     void onChange(KeyChange change) {
@@ -115,28 +133,50 @@ final class KeyTable<C> {
 
     void expire(long nowMs) {
         while (!byExpiry.isEmpty() && byExpiry.first().expiresAtMs <= nowMs) {
-            Entry<C> entry = byExpiry.first();
-            remove(entry);
-            invalidate.accept(entry.client, new KeyChange(entry.key, 0));
+            drop(byExpiry.first());
         }
     }
 
     /** Invalidates the oldest key. The table must not be empty. */
     void evict() {
         for (Entry<C> entry = byKey.firstEntry().getValue(); entry != null; entry = entry.next) {
-            remove(entry);
-            invalidate.accept(entry.client, new KeyChange(entry.key, 0));
+            drop(entry);
+        }
+    }
+
+    void invalidateIn(SlotRange slots) {
+        entriesIn(slots).forEach(this::drop);
+    }
+
+    void invalidateOf(C client, Predicate<Key> which) {
+        Map<Key, Entry<C>> own = byClient.get(client);
+        if (own != null) {
+            own.values().stream()
+                    .filter(entry -> which.test(entry.key))
+                    .toList()
+                    .forEach(this::drop);
         }
     }
 
     List<C> clientsIn(SlotRange slots) {
-        List<C> clients = new ArrayList<>();
-        byClient.forEach((client, own) -> {
-            if (own.keySet().stream().anyMatch(key -> slots.contains(key.slot()))) {
-                clients.add(client);
+        return entriesIn(slots).stream().map(entry -> entry.client).distinct().toList();
+    }
+
+    private List<Entry<C>> entriesIn(SlotRange slots) {
+        List<Entry<C>> found = new ArrayList<>();
+        for (int group = slots.first() / GROUP_SLOTS; group * GROUP_SLOTS < slots.end(); group++) {
+            for (Entry<C> entry = byGroup.get(group); entry != null; entry = entry.nextInGroup) {
+                if (slots.contains(entry.key.slot())) {
+                    found.add(entry);
+                }
             }
-        });
-        return clients;
+        }
+        return found.reversed();
+    }
+
+    private void drop(Entry<C> entry) {
+        remove(entry);
+        invalidate.accept(entry.client, new KeyChange(entry.key, 0));
     }
 
     /** Returns whether there was such an entry. */
@@ -167,6 +207,14 @@ final class KeyTable<C> {
             byKey.put(entry.key, entry.next);
         } else {
             byKey.remove(entry.key);
+        }
+        if (entry.nextInGroup != null) {
+            entry.nextInGroup.previousInGroup = entry.previousInGroup;
+        }
+        if (entry.previousInGroup != null) {
+            entry.previousInGroup.nextInGroup = entry.nextInGroup;
+        } else {
+            byGroup.set(entry.key.slot() / GROUP_SLOTS, entry.nextInGroup);
         }
         byClient.computeIfPresent(entry.client, (_, own) -> {
             own.remove(entry.key);

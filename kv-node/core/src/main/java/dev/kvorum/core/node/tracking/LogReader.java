@@ -1,11 +1,11 @@
 package dev.kvorum.core.node.tracking;
 
 import dev.kvorum.core.lane.WatchMessage.Answer;
-import dev.kvorum.core.lane.WatchMessage.FindLogEnd;
 import dev.kvorum.core.lane.WatchMessage.KeyChange;
 import dev.kvorum.core.lane.WatchMessage.Lag;
 import dev.kvorum.core.lane.WatchMessage.LogPosition;
 import dev.kvorum.core.lane.WatchMessage.Logged;
+import dev.kvorum.core.lane.WatchMessage.Question;
 import dev.kvorum.core.lane.WatchMessage.ReadLog;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
 import dev.kvorum.core.ring.SlotRange;
@@ -13,7 +13,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the log of one bucket's changed keys in one shard. A leader that was replaced would only be silent, so the
+ * Reads a log of changed keys in one shard. A leader that was replaced would only be silent, so the
  * reader also asks for the log's end from time to time. Having read up to there is its <b>proof</b> that it has missed
  * nothing from before that question. Without a recent proof it reports a gap.
  */
@@ -28,21 +28,24 @@ final class LogReader {
     /** An unanswered question is repeated after this time, because links lose messages. */
     private static final int PATIENCE_MS = 1_000;
 
-    private static final long NEVER = Long.MAX_VALUE;
-
     /** Hears what the reader learns. */
     interface Listener {
-        boolean needsExpiries();
+        /** The key number of a bucket in the log. */
+        int bucket();
+
+        /** The question for the log's end. */
+        Question findEnd(SlotRange slots);
 
         /** Returns a number above all that were returned before. */
         long nextMark();
 
-        void onChanges(List<KeyChange> changes);
+        void onChanges(SlotRange slots, List<KeyChange> changes);
 
-        /** Changes may have been missed, and may be until {@link #onOpened}. */
+        /** Changes may have been missed, and may be until {@link #onEndFound}. */
         void onGap(SlotRange slots);
 
-        void onOpened();
+        /** The reader hears of all further changes for which the question at this mark has asked. */
+        void onEndFound(SlotRange slots, long askedMark);
 
         void onProved();
     }
@@ -52,7 +55,6 @@ final class LogReader {
     final SlotRange slots;
 
     private final TrackingShell shell;
-    private final int bucket;
     private final Listener listener;
 
     /** Null during a gap. */
@@ -62,7 +64,6 @@ final class LogReader {
     private @Nullable Proof pending;
 
     private Proof proof = new Proof(0, Long.MIN_VALUE, 0);
-    private long openedMark = NEVER;
     private long wantedMark;
     private long gapMs;
     private long askedMs = Long.MIN_VALUE / 2;
@@ -74,9 +75,8 @@ final class LogReader {
     private boolean isPolling;
     private boolean isClosed;
 
-    LogReader(TrackingShell shell, int bucket, SlotRange slots, Listener listener) {
+    LogReader(TrackingShell shell, SlotRange slots, Listener listener) {
         this.shell = shell;
-        this.bucket = bucket;
         this.slots = slots;
         this.listener = listener;
         this.gapMs = shell.nowMs();
@@ -91,11 +91,6 @@ final class LogReader {
         return isOpen() || shell.nowMs() - gapMs < PATIENCE_MS;
     }
 
-    /** Whether it hears of all changes that follow a read which began at this mark. */
-    boolean covers(long mark) {
-        return openedMark <= mark;
-    }
-
     /** It has heard of all writes that were acknowledged before this mark, or has reported a gap for them. */
     long provedMark() {
         return isOpen() ? proof.mark : 0;
@@ -108,6 +103,11 @@ final class LogReader {
     void prove(long mark) {
         wantedMark = mark;
         askIfDue();
+    }
+
+    /** Asks at the next tick, unless a client waits before. */
+    void proveSoon(long mark) {
+        wantedMark = mark;
     }
 
     void close() {
@@ -136,7 +136,7 @@ final class LogReader {
         long mark = listener.nextMark();
         askedMs = nowMs;
         askedMark = mark;
-        shell.ask(new FindLogEnd(bucket, slots, listener.needsExpiries()), answer -> onEnd(nowMs, mark, answer));
+        shell.ask(listener.findEnd(slots), answer -> onEnd(nowMs, mark, answer));
     }
 
     private int pauseMs() {
@@ -163,10 +163,9 @@ final class LogReader {
         pending = pending == null ? new Proof(end.offset(), sinceMs, mark) : pending;
         if (position == null) {
             position = end;
-            openedMark = listener.nextMark();
-            listener.onOpened();
             poll(Lag.NONE);
         }
+        listener.onEndFound(slots, mark);
         takeProof();
     }
 
@@ -176,7 +175,7 @@ final class LogReader {
             LogPosition after = position;
             isPolling = true;
             polledMs = shell.nowMs();
-            shell.ask(new ReadLog(bucket, slots, after, lag), answer -> onPolled(number, after, answer));
+            shell.ask(new ReadLog(listener.bucket(), slots, after, lag), answer -> onPolled(number, after, answer));
         }
     }
 
@@ -188,7 +187,7 @@ final class LogReader {
         if (answer instanceof Logged(List<KeyChange> changes) && (number == polls || !changes.isEmpty())) {
             position = after.plus(changes.size());
             poll(Lag.NONE);
-            listener.onChanges(changes);
+            listener.onChanges(slots, changes);
             takeProof();
         } else if (answer == Unanswered.FORGOTTEN) {
             becomeGap();
@@ -210,7 +209,6 @@ final class LogReader {
     private void becomeGap() {
         position = null;
         pending = null;
-        openedMark = NEVER;
         gapMs = shell.nowMs();
         listener.onGap(slots);
     }

@@ -5,7 +5,7 @@ import dev.kvorum.core.ring.Key;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** The last changes of a bucket, because the news of a change may overtake the reply to an earlier read. */
+/** The last changes of the tracked buckets, because the news of a change may overtake the reply to an earlier read. */
 final class RecentChanges {
 
     static final int MAX_BYTES = 512 << 10;
@@ -29,6 +29,11 @@ final class RecentChanges {
         byKey.putLast(change.key(), new Heard(latest, mark, nowMs));
         bytes += former == null ? change.weightBytes() : 0;
         trim(nowMs);
+    }
+
+    void clear() {
+        byKey.clear();
+        bytes = 0;
     }
 
     void trim(long nowMs) {

@@ -5,48 +5,60 @@ import dev.kvorum.core.request.KeyUse;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /** Follows the changes of one bucket in all its shards, and finds the clients that each concerns. */
-final class TrackedBucket implements LogReader.Listener {
+final class TrackedBucket {
 
     /** Clients that track prefixes may cache without telling, so during a gap they are told again and again. */
     private static final int REMIND_MS = 2_000;
 
-    private static final int READER_BYTES = 768;
+    private static final int OWN_BYTES = 2_048;
 
     /** A client that waits until it has heard of the writes before this mark. */
     private record Waiter(ClientCache cache, long mark, long endMs, Runnable done) {}
 
+    /** The key number of all its databases. */
+    final int number;
+
+    final LogReaders logs;
     final KeyTable<ClientCache> table;
     final Set<ClientCache> clients = new LinkedHashSet<>();
 
     private final TrackingShell shell;
-    private final int bucket;
-    private final LongSupplier marks;
+    private final RecentChanges recent;
     private final Runnable makeRoom;
-    private final RecentChanges recent = new RecentChanges();
+    private final long joinedMark;
     private final Set<ClientCache> byPrefix = new LinkedHashSet<>();
     private final ArrayDeque<Waiter> waiters = new ArrayDeque<>();
-    private List<LogReader> readers = List.of();
+
+    /**
+     * For each part of the logs. If positive, the log has all changes that follow a read which began at this mark.
+     * Otherwise the part has a gap, until a question is answered that was asked after the mark of this magnitude.
+     */
+    private long[] openedMarks = {};
+
+    private int gaps;
     private int prefixes;
     private long remindedMs;
     private boolean mayEndWaits;
 
-    TrackedBucket(TrackingShell shell, int bucket, LongSupplier marks, Runnable makeRoom) {
+    TrackedBucket(TrackingShell shell, int number, LogReaders logs, RecentChanges recent, Runnable makeRoom) {
         this.shell = shell;
-        this.bucket = bucket;
-        this.marks = marks;
+        this.number = number;
+        this.logs = logs;
+        this.recent = recent;
         this.makeRoom = makeRoom;
-        this.table = new KeyTable<>((cache, change) -> cache.invalidate(change, marks.getAsLong()));
+        this.joinedMark = logs.nextMark();
+        this.table = new KeyTable<>((cache, change) -> cache.invalidate(change, logs.nextMark()));
     }
 
     long bytes() {
-        return table.bytes() + recent.bytes() + (long) READER_BYTES * readers.size();
+        return OWN_BYTES + table.bytes() + (long) Long.BYTES * openedMarks.length;
     }
 
     int prefixes() {
@@ -59,9 +71,8 @@ final class TrackedBucket implements LogReader.Listener {
         cache.addPrefixes(more);
         prefixes += cache.prefixCount();
         if (isFirst) {
-            // The leaders learn from the next question that they must log expiries.
-            long mark = nextMark();
-            readers.forEach(reader -> reader.prove(mark));
+            logs.setExpiring(this, true);
+            logs.prove(nextMark());
         }
     }
 
@@ -69,19 +80,16 @@ final class TrackedBucket implements LogReader.Listener {
         table.removeAll(cache);
         clients.remove(cache);
         prefixes -= byPrefix.remove(cache) ? cache.prefixCount() : 0;
+        logs.setExpiring(this, !byPrefix.isEmpty());
     }
 
     /** Whether no shard has a gap. */
     boolean isOpen() {
-        return !readers.isEmpty() && readers.stream().allMatch(LogReader::isOpen);
+        return gaps == 0;
     }
 
-    boolean closeIfUnused() {
-        boolean isUnused = clients.isEmpty() && waiters.isEmpty();
-        if (isUnused) {
-            readers.forEach(LogReader::close);
-        }
-        return isUnused;
+    boolean isUnused() {
+        return clients.isEmpty() && waiters.isEmpty();
     }
 
     void onRead(ClientCache cache, KeyUse read, long mark) {
@@ -99,10 +107,8 @@ final class TrackedBucket implements LogReader.Listener {
     }
 
     private boolean covers(Key key, long mark) {
-        SlotRange all = Key.slotsOf(bucket);
-        return !readers.isEmpty()
-                && readers.get((key.slot() - all.first()) * readers.size() / all.size())
-                        .covers(mark);
+        long openedMark = openedMarks[logs.partOf(key.slot())];
+        return openedMark > 0 && openedMark <= mark;
     }
 
     /** The client hears of its own write directly behind the reply, without waiting for the log. */
@@ -120,14 +126,10 @@ final class TrackedBucket implements LogReader.Listener {
     void await(ClientCache cache, int maxMs, Runnable done) {
         long mark = nextMark();
         waiters.add(new Waiter(cache, mark, shell.nowMs() + maxMs, done));
-        followRing();
-        readers.forEach(reader -> reader.prove(mark));
+        logs.prove(mark);
     }
 
     void onTick() {
-        followRing();
-        readers.forEach(LogReader::onTick);
-        recent.trim(shell.nowMs());
         table.expire(shell.nowMs());
         if (shell.nowMs() - remindedMs >= REMIND_MS && !isOpen()) {
             invalidateAllPrefixes();
@@ -137,21 +139,8 @@ final class TrackedBucket implements LogReader.Listener {
 
     /** Its leaders would otherwise be asked in vain for as long as one of these clients stays connected. */
     void onDeleted() {
-        onGap(SlotRange.ALL);
+        invalidateAllOf(SlotRange.ALL);
         List.copyOf(clients).forEach(this::remove);
-    }
-
-    private void followRing() {
-        SlotRange all = Key.slotsOf(bucket);
-        int parts = Math.min(shell.shards(), all.size());
-        if (parts != readers.size()) {
-            readers.forEach(LogReader::close);
-            readers = all.split(parts).stream()
-                    .map(slots -> new LogReader(shell, bucket, slots, this))
-                    .toList();
-            waiters.forEach(waiter -> readers.forEach(reader -> reader.prove(waiter.mark)));
-            onGap(all);
-        }
     }
 
     /** Hands out the tasks of the waits that are over. */
@@ -161,7 +150,7 @@ final class TrackedBucket implements LogReader.Listener {
         }
         mayEndWaits = false;
         long nowMs = shell.nowMs();
-        long provedMark = readers.stream()
+        long provedMark = logs.all().stream()
                 .filter(LogReader::isWorthWaitingFor)
                 .mapToLong(LogReader::provedMark)
                 .min()
@@ -169,20 +158,30 @@ final class TrackedBucket implements LogReader.Listener {
         Predicate<Waiter> isOver = waiter -> waiter.mark < provedMark || nowMs >= waiter.endMs;
         List<Waiter> over = waiters.stream().filter(isOver).toList();
         waiters.removeIf(isOver);
-        over.stream().filter(this::mayLackNews).forEach(waiter -> invalidateAll(waiter.cache));
+        over.forEach(this::invalidateUnproved);
         return over.stream().map(Waiter::done).toList();
     }
 
     /** The table has no key of a shard with a gap. */
-    private boolean mayLackNews(Waiter waiter) {
-        boolean hasPrefixes = byPrefix.contains(waiter.cache);
-        return (hasPrefixes || table.hasAnyOf(waiter.cache))
-                && readers.stream().anyMatch(each -> !each.hasProved(waiter.mark) && (hasPrefixes || each.isOpen()));
+    private void invalidateUnproved(Waiter waiter) {
+        List<LogReader> readers = logs.all();
+        Predicate<LogReader> isUnproved = reader -> !reader.hasProved(waiter.mark);
+        if (byPrefix.contains(waiter.cache)) {
+            if (!isOpen() || readers.stream().anyMatch(isUnproved)) {
+                waiter.cache.invalidateAll();
+            }
+        } else if (readers.stream().filter(LogReader::isOpen).anyMatch(isUnproved)) {
+            table.invalidateOf(waiter.cache, key -> isUnproved.test(readers.get(logs.partOf(key.slot()))));
+        }
     }
 
-    private void invalidateAll(ClientCache cache) {
-        table.removeAll(cache);
-        cache.invalidateAll();
+    /** As after a flush in Redis. The names follow, for the libraries that ignore that message. */
+    private void invalidateAllOf(SlotRange slots) {
+        for (ClientCache cache : table.clientsIn(slots)) {
+            cache.invalidateAll();
+            table.invalidateOf(cache, _ -> true);
+        }
+        invalidateAllPrefixes();
     }
 
     private void invalidateAllPrefixes() {
@@ -190,20 +189,23 @@ final class TrackedBucket implements LogReader.Listener {
         byPrefix.forEach(ClientCache::invalidateAll);
     }
 
+    private long nextMark() {
+        return logs.nextMark();
+    }
+
     // ---- for the readers
 
-    @Override
-    public boolean needsExpiries() {
-        return !byPrefix.isEmpty();
+    /** New readers have replaced all former ones. */
+    void onParts(int parts) {
+        openedMarks = new long[parts];
+        Arrays.fill(openedMarks, -joinedMark);
+        gaps = parts;
+        table.invalidateIn(SlotRange.ALL);
+        invalidateAllPrefixes();
+        waiters.forEach(waiter -> logs.prove(waiter.mark));
     }
 
-    @Override
-    public long nextMark() {
-        return marks.getAsLong();
-    }
-
-    @Override
-    public void onChanges(List<KeyChange> changes) {
+    void onChanges(List<KeyChange> changes) {
         long mark = nextMark();
         for (KeyChange change : changes) {
             recent.add(change, mark, shell.nowMs());
@@ -222,19 +224,42 @@ final class TrackedBucket implements LogReader.Listener {
         }
     }
 
-    @Override
-    public void onGap(SlotRange slots) {
-        table.clientsIn(slots).forEach(this::invalidateAll);
+    /** A read that is under way may still bring a flushed value. */
+    void onFlushed(SlotRange slots) {
+        int part = logs.partOf(slots.first());
+        if (openedMarks[part] > 0) {
+            openedMarks[part] = nextMark();
+        }
+        invalidateAllOf(slots);
+    }
+
+    void onGap(SlotRange slots) {
+        becomeGap(slots, joinedMark);
+    }
+
+    /** An answer that is under way may be older than this news, so only a new question can end the gap. */
+    void onUnlogged(SlotRange slots) {
+        becomeGap(slots, nextMark());
+        logs.all().get(logs.partOf(slots.first())).prove(nextMark());
+    }
+
+    private void becomeGap(SlotRange slots, long askedAfterMark) {
+        int part = logs.partOf(slots.first());
+        gaps += openedMarks[part] > 0 ? 1 : 0;
+        openedMarks[part] = -askedAfterMark;
+        table.invalidateIn(slots);
         invalidateAllPrefixes();
     }
 
-    @Override
-    public void onOpened() {
-        invalidateAllPrefixes();
+    void onEndFound(int part, long askedMark) {
+        if (openedMarks[part] < 0 && askedMark > -openedMarks[part]) {
+            openedMarks[part] = nextMark();
+            gaps--;
+            invalidateAllPrefixes();
+        }
     }
 
-    @Override
-    public void onProved() {
+    void onProved() {
         mayEndWaits = true;
     }
 }

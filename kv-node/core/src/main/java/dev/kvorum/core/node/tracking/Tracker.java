@@ -3,11 +3,14 @@ package dev.kvorum.core.node.tracking;
 import dev.kvorum.core.lane.WatchMessage.KeyChange;
 import dev.kvorum.core.request.KeyUse;
 import dev.kvorum.core.ring.Key;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
@@ -38,7 +41,15 @@ public final class Tracker {
     private final TrackingShell shell;
     private final TreeMap<Integer, TrackedBucket> buckets = new TreeMap<>();
     private final Set<ClientCache> caches = new LinkedHashSet<>();
+    private final List<LogReaders> logs = new ArrayList<>();
+    private final RecentChanges recent = new RecentChanges();
     private long mark;
+
+    /** A client that has not taken what was due at this mark has had {@link #MAX_STALE_MS} for it. */
+    private long overdueMark;
+
+    private long agedMark;
+    private long agedMs;
     private long cacheBytes;
 
     public Tracker(TrackingShell shell) {
@@ -97,12 +108,30 @@ public final class Tracker {
     }
 
     private TrackedBucket follow(int bucket) {
-        return new TrackedBucket(shell, bucket, () -> ++mark, () -> makeRoom(0));
+        LogReaders readers = readersFor(bucket);
+        var tracked = new TrackedBucket(shell, bucket, readers, recent, () -> makeRoom(0));
+        readers.add(tracked);
+        return tracked;
+    }
+
+    /** A reader for each bucket and shard would be too many questions for a node with hundreds of both. */
+    private LogReaders readersFor(int bucket) {
+        long own = logs.stream()
+                .filter(each -> !each.isShared && each.slots.size() > 1)
+                .count();
+        boolean shares = Key.slotsOf(bucket).size() > 1 && own >= shell.maxOwnLogs();
+        return logs.stream().filter(each -> shares && each.isShared).findAny().orElseGet(() -> {
+            logs.add(
+                    shares
+                            ? LogReaders.ofSharedLogs(shell, () -> ++mark)
+                            : LogReaders.ofOwnLogs(shell, () -> ++mark, bucket));
+            return logs.getLast();
+        });
     }
 
     /**
      * Joins the bucket, and runs the task once the invalidations of all writes that were acknowledged before are due.
-     * If that takes too long, the client is told to forget everything instead.
+     * If that takes too long, the client is told to forget what it has of the slow shards instead.
      */
     public void catchUp(ClientCache cache, int bucket, Runnable done) {
         join(cache, bucket);
@@ -142,13 +171,20 @@ public final class Tracker {
         }
     }
 
-    /** Tells the client to forget everything. */
+    /** Tells the client to forget everything, and then each key that it has read. */
     public void invalidateAll(ClientCache cache) {
-        buckets.values().forEach(bucket -> bucket.table.removeAll(cache));
         cache.invalidateAll();
+        buckets.values().forEach(bucket -> bucket.table.invalidateOf(cache, _ -> true));
     }
 
     public void onTick() {
+        if (shell.nowMs() - agedMs >= MAX_STALE_MS) {
+            agedMs = shell.nowMs();
+            overdueMark = agedMark;
+            agedMark = mark;
+        }
+        recent.trim(shell.nowMs());
+        logs.forEach(LogReaders::onTick);
         buckets.forEach((number, bucket) -> {
             if (shell.isDeleted(number)) {
                 bucket.onDeleted();
@@ -168,41 +204,58 @@ public final class Tracker {
         List<Runnable> tasks = buckets.values().stream()
                 .flatMap(bucket -> bucket.endWaits().stream())
                 .toList();
-        buckets.values().removeIf(TrackedBucket::closeIfUnused);
+        buckets.values().removeIf(this::closeIfUnused);
+        if (buckets.isEmpty()) {
+            recent.clear();
+        }
         tasks.forEach(Runnable::run);
     }
 
-    /** The name of an evicted key is due for a while, and takes almost half as much as its entry. */
+    private boolean closeIfUnused(TrackedBucket bucket) {
+        if (bucket.isUnused() && bucket.logs.remove(bucket)) {
+            logs.remove(bucket.logs);
+        }
+        return bucket.isUnused();
+    }
+
+    /**
+     * The name of an evicted key is due for a while, and takes almost half as much as its entry. A client without
+     * prefixes that reads its connection loses names only if nothing else is left to free.
+     */
     private boolean makeRoom(long moreBytes) {
         while (!shell.tryHold(bytes() + moreBytes)) {
-            TrackedBucket largest = buckets.values().stream()
-                    .max(Comparator.comparingLong(bucket -> bucket.table.bytes()))
+            KeyTable<ClientCache> largest = buckets.values().stream()
+                    .map(bucket -> bucket.table)
+                    .filter(table -> table.keys() > 0)
+                    .max(Comparator.comparingLong(KeyTable::bytes))
                     .orElse(null);
-            if (largest != null && largest.table.keys() > 0 && largest.table.bytes() >= cacheBytes) {
-                largest.table.evict();
-            } else if (!dropLargestBacklog()) {
-                if (largest == null || largest.table.keys() == 0) {
-                    return false;
-                }
-                largest.table.evict();
+            if ((largest == null || largest.bytes() < cacheBytes)
+                    && dropLargestBacklog(cache -> cache.prefixCount() > 0 || cache.isDueAt(overdueMark))) {
+                continue;
+            }
+            if (largest != null) {
+                largest.evict();
+            } else if (!dropLargestBacklog(_ -> true)) {
+                return false;
             }
         }
         return true;
     }
 
-    private boolean dropLargestBacklog() {
-        ClientCache slowest = caches.stream()
-                .max(Comparator.comparingLong(ClientCache::dueBytes))
-                .filter(cache -> cache.dueBytes() > MIN_BACKLOG_BYTES)
-                .orElse(null);
-        if (slowest != null) {
-            invalidateAll(slowest);
-        }
-        return slowest != null;
+    private boolean dropLargestBacklog(Predicate<ClientCache> among) {
+        Optional<ClientCache> slowest = caches.stream()
+                .filter(cache -> cache.dueBytes() > MIN_BACKLOG_BYTES && among.test(cache))
+                .max(Comparator.comparingLong(ClientCache::dueBytes));
+        slowest.ifPresent(ClientCache::dropBacklog);
+        return slowest.isPresent();
     }
 
     private long bytes() {
-        return cacheBytes + sum(TrackedBucket::bytes);
+        long bytes = cacheBytes + recent.bytes() + sum(TrackedBucket::bytes);
+        for (LogReaders each : logs) {
+            bytes += each.bytes();
+        }
+        return bytes;
     }
 
     private long sum(ToLongFunction<TrackedBucket> figure) {

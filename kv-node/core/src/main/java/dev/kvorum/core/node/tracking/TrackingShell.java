@@ -12,6 +12,12 @@ public interface TrackingShell {
     /** The number of shards in the node's ring. */
     int shards();
 
+    /**
+     * How many sharded buckets may have logs of their own. Further ones share a log in each shard, which saves
+     * questions, but brings the changes of others too. Unlimited below feature level 23.
+     */
+    int maxOwnLogs();
+
     boolean isDeleted(int baseBucket);
 
     /** The sink gets at most one answer, later, on this loop. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Some invalidation messages for one client.
  *
- * @param isAll whether it must drop its whole cache. Then there are no messages
+ * @param isAll whether it must drop its whole cache first
  * @param messages the names in each
  */
 record Invalidation(boolean isAll, List<List<byte[]>> messages) {
@@ -64,7 +64,8 @@ record Invalidation(boolean isAll, List<List<byte[]>> messages) {
             boolean isResp2 = connection.client().version() == 2;
             if (isAll && (isSubscribed || !isResp2)) {
                 writeMessage(null, isResp2, out);
-            } else if (isSubscribed || !isResp2) {
+            }
+            if (isSubscribed || !isResp2) {
                 messages.forEach(names -> writeMessage(names, isResp2, out));
             }
         };

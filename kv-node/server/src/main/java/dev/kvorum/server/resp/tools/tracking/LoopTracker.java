@@ -3,6 +3,7 @@ package dev.kvorum.server.resp.tools.tracking;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.tracking.Tracker;
 import dev.kvorum.core.node.tracking.TrackingShell;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.connection.RespLoop;
@@ -21,6 +22,8 @@ final class LoopTracker implements TrackingShell {
 
     /** Memory is charged in such steps, because all loops share the counter. */
     private static final int STEP_BYTES = 16 << 10;
+
+    private static final int MAX_OWN_LOGS = 2;
 
     final Tracker tracker = new Tracker(this);
 
@@ -86,6 +89,11 @@ final class LoopTracker implements TrackingShell {
     @Override
     public int shards() {
         return Objects.requireNonNull(node.founded()).ring().shards();
+    }
+
+    @Override
+    public int maxOwnLogs() {
+        return Objects.requireNonNull(node.founded()).has(Feature.SHARED_TRACKING) ? MAX_OWN_LOGS : Integer.MAX_VALUE;
     }
 
     @Override

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Redirections {
 
-    /** Longer lists of names do not go to other nodes. The target is told to drop everything instead. */
+    /** A batch for another node ends with the delivery that reaches this size. */
     private static final int MAX_DELIVERY_BYTES = 512 << 10;
 
     private static final int SWEEP_MS = 500;
@@ -169,8 +169,7 @@ final class Redirections {
     /** A source must await the result before it sends more, except for its last delivery. */
     Future<Result> send(Route route, String user, Invalidation content, boolean isLast) {
         NodeId node = route.node;
-        Invalidation sent = node != null && content.sizeBytes() > MAX_DELIVERY_BYTES ? Invalidation.ALL : content;
-        var delivery = new Delivery(route.sourceId, route.targetId, user, sent, isLast);
+        var delivery = new Delivery(route.sourceId, route.targetId, user, content, isLast);
         if (node == null) {
             return deliver(delivery);
         }

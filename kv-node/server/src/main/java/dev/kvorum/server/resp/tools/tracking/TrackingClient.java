@@ -246,12 +246,18 @@ final class TrackingClient implements Caching, ClientCache.Client {
             connection.session().reply(pong);
             return;
         }
-        connection
-                .listening()
-                .runAlone(() -> catchUp(() -> {
-                    send(tracker.mark());
-                    connection.listening().end(pong);
-                }));
+        connection.listening().runAlone(() -> catchUp(() -> endPing(tracker.mark(), pong)));
+    }
+
+    /** More names may be due than the client may leave unread. */
+    private void endPing(long dueMark, Reply pong) {
+        send(dueMark);
+        if (!isClosed && isReady() && cache.isDueAt(dueMark)) {
+            Runnable again = () -> connection.tell(_ -> endPing(dueMark, pong));
+            connection.machine().replies().afterAll(() -> connection.loop().after(1, again));
+        } else {
+            connection.listening().end(pong);
+        }
     }
 
     @Override
@@ -342,7 +348,7 @@ final class TrackingClient implements Caching, ClientCache.Client {
         shell.later(() -> connection.tell(_ -> awaitReplies()));
     }
 
-    /** A client that reads slowly has one batch in its queue, and the rest waits in the tracker, which bounds it. */
+    /** A client that reads slowly has a few batches in its queue, and the rest waits in the tracker, which bounds it. */
     private void awaitReplies() {
         if (!isClosed && cache.isDue() && waitsSinceMs == NOT_WAITING && isReady()) {
             waitsSinceMs = connection.loop().nowMs();
@@ -363,10 +369,15 @@ final class TrackingClient implements Caching, ClientCache.Client {
     private void send(long dueMark) {
         // Brings the rights up to date, which otherwise happens only at a command or a sweep.
         connection.admission().visitor().verdict();
-        if (isClosed || !isReady()) {
-            return;
+        while (!isClosed && isReady()) {
+            send(take(dueMark));
+            if (!cache.isDueAt(dueMark) || connection.listening().isBehind()) {
+                return;
+            }
         }
-        Invalidation content = take(dueMark);
+    }
+
+    private void send(Invalidation content) {
         if (content.isEmpty()) {
             return;
         }
@@ -390,8 +401,11 @@ final class TrackingClient implements Caching, ClientCache.Client {
         if (due.messages().stream().flatMap(List::stream).allMatch(this::mayRead)) {
             return Invalidation.of(due);
         }
-        tracker.invalidateAll(cache);
-        return Invalidation.of(cache.take(dueMark));
+        List<List<Key>> readable = due.messages().stream()
+                .map(keys -> keys.stream().filter(this::mayRead).toList())
+                .filter(keys -> !keys.isEmpty())
+                .toList();
+        return Invalidation.of(new ClientCache.Invalidations(true, readable));
     }
 
     private void onSent(Redirection used) {
