@@ -87,6 +87,7 @@ public final class BlockedCommand {
 
     private @Nullable Failed outage;
     private boolean isOutOfTime;
+    private boolean hidesOutage;
     private Words words;
     private @Nullable RequestId series;
     private long deadlineMs;
@@ -191,6 +192,11 @@ public final class BlockedCommand {
         }
     }
 
+    /** Lets the answer at the timeout be nil also if a shard was unavailable, for a client that would exit otherwise. */
+    public void hideOutage() {
+        hidesOutage = true;
+    }
+
     /** Ends the wait with this answer, unless a try that is under way finds an element. */
     public void stop(Answer answer) {
         deadlineMs = Long.MIN_VALUE;
@@ -262,7 +268,7 @@ public final class BlockedCommand {
 
     /** The next key to try once more after the timeout, or -1. */
     private int unseenKey() {
-        if (stopped != null || read != null || isOutOfTime) {
+        if (stopped != null || read != null || isOutOfTime || hidesOutage) {
             return -1;
         }
         return IntStream.range(0, topics.size())
@@ -289,7 +295,9 @@ public final class BlockedCommand {
         if (stopped != null) {
             return new End(stopped);
         }
-        return unreached.isEmpty() ? new End(Answer.NIL_ARRAY) : new Fail(Objects.requireNonNull(outage));
+        return unreached.isEmpty() || hidesOutage
+                ? new End(Answer.NIL_ARRAY)
+                : new Fail(Objects.requireNonNull(outage));
     }
 
     /** Entries that one stream has given to a consumer are shown even if another stream fails. */

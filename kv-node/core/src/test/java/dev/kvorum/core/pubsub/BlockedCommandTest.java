@@ -220,6 +220,15 @@ class BlockedCommandTest {
     }
 
     @Test
+    void clientThatWouldExitAtAnErrorGetsNilAtTheTimeout() {
+        BlockedCommand command = blocked(SERIES, "BRPOP b 1");
+        command.hideOutage();
+
+        assertThat(refuseTries(command, 0, NO_HOME)).isInstanceOf(Rest.class);
+        assertThat(refuseTries(command, 1_000, NO_HOME)).isEqualTo(new End(Answer.NIL_ARRAY));
+    }
+
+    @Test
     void shardThatIsBackAtTheTimeoutGivesItsAnswer() {
         BlockedCommand empty = blocked(SERIES, "BLPOP a 1");
         BlockedCommand filled = blocked(SERIES, "BLPOP b 1");

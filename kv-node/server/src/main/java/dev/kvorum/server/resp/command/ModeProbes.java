@@ -24,8 +24,6 @@ final class ModeProbes {
     /** How cluster clients name the connections on which they load the topology. */
     private static final List<String> TOPOLOGY_NAMES = List.of("ioredis-cluster(", "lettuce#ClusterTopologyRefresh");
 
-    private static final List<String> PYTHON = List.of("redis-py", "valkey-py");
-
     private ModeProbes() {}
 
     /** Kvorum's Java client and CLI never introduce themselves, and send {@code CLUSTER INFO} before {@code NODES}. */
@@ -70,7 +68,7 @@ final class ModeProbes {
     static void requireSentinelClient(RespClient client, DoorConfig config) {
         String library = client.library();
         boolean isUnnamed = library.isEmpty() && client.name().isEmpty();
-        boolean isKnown = startsWithAny(library, PYTHON) || library.startsWith("redis-rs");
+        boolean isKnown = client.isOfPython() || library.startsWith("redis-rs");
         if (!isKnown && !(isUnnamed && config.servesSentinelClients())) {
             throw new Refusal("ERR unknown command 'SENTINEL MASTERS' for this client, which might take the server"
                     + " for a Sentinel; use SENTINEL MASTER name, or set sentinelMasters for redis-py before 5");
@@ -79,7 +77,7 @@ final class ModeProbes {
 
     /** Whether the library replaces the addresses that it was given with those from {@code CLUSTER SLOTS}. */
     static boolean forgetsStartupNodes(RespClient client) {
-        return startsWithAny(client.library(), PYTHON);
+        return client.isOfPython();
     }
 
     private static boolean startsWithAny(String text, List<String> prefixes) {

@@ -87,6 +87,10 @@ public final class BlockedCall implements BlockingCall.Client {
             if (bucket.crossSlot()) {
                 command.tryKeysTogether();
             }
+            if (connection.client().isOfPython()) {
+                // Workers of Celery and RQ exit at any error of their pop.
+                command.hideOutage();
+            }
             Levels levels =
                     options.request(bucket, whole.key(), whole.operation(), 0).levels();
             int factor = Objects.requireNonNull(node.founded()).ring().factor();

@@ -189,6 +189,11 @@ public final class RespClient {
         return library.isEmpty() && hasCheckedReadiness ? "ioredis" : library;
     }
 
+    /** Whether the library is redis-py from version 5 on, or its fork. */
+    public boolean isOfPython() {
+        return library.startsWith("redis-py") || library.startsWith("valkey-py");
+    }
+
     /** The library's part of the line in {@code CLIENT LIST}. */
     public String describeLibrary() {
         return " lib-name=" + library + " lib-ver=" + libraryVersion;
