@@ -1,5 +1,6 @@
 package dev.kvorum.backup;
 
+import java.util.Iterator;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.job.Setback;
@@ -12,21 +13,25 @@ import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.backup.log.Timeline;
 import dev.kvorum.core.lane.log.Deletions;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.storage.transfer.Scratch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /** One cluster's change log in a store. For any thread. All methods block, and throw {@link BackupFailure}. */
 public final class LogArchive {
@@ -136,21 +141,50 @@ public final class LogArchive {
     /** The flushes and bursts of deletions. An event whose manifest cannot be read is shown without its bucket. */
     public List<Events.Event> events(Timeline timeline, List<BucketSettings> buckets) {
         var events = new Events(timeline);
-        Map<PointName, List<Deletions>> read = new HashMap<>();
-        events.needed().stream()
-                .gather(Gatherers.mapConcurrent(LISTINGS_AT_ONCE, name -> Map.entry(name, deletionsOf(name))))
-                .forEach(each -> read.put(each.getKey(), each.getValue()));
-        return events.list(name -> read.getOrDefault(name, List.of()), buckets);
+        Map<PointName, List<Deletions>> deletions = new HashMap<>();
+        List<BucketSettings> known = buckets;
+        List<PointName> needed = events.needed().stream()
+                .sorted(Comparator.comparingLong(PointName::sequence).reversed())
+                .toList();
+        for (Iterator<Point> points = readable(needed).iterator(); points.hasNext(); ) {
+            Point point = points.next();
+            deletions.put(point.name(), point.deletions());
+            int count = known.size();
+            if (point.deletions().stream().anyMatch(each -> Key.baseOf(each.bucket()) >= count)) {
+                known = point.buckets().isEmpty() ? bucketsBefore(point.name(), timeline, known) : point.buckets();
+            }
+        }
+        return events.list(name -> deletions.getOrDefault(name, List.of()), known);
     }
 
-    private List<Deletions> deletionsOf(PointName name) {
+    /** The last backup of a former cluster lacks the buckets that were created after it. */
+    private List<BucketSettings> bucketsBefore(PointName name, Timeline timeline, List<BucketSettings> otherwise) {
+        List<PointName> earlier = timeline.names().reversed().stream()
+                .filter(each -> each.sequence() < name.sequence())
+                .toList();
+        return readable(earlier)
+                .map(Point::buckets)
+                .filter(listed -> !listed.isEmpty())
+                .findFirst()
+                .filter(listed -> listed.size() > otherwise.size())
+                .orElse(otherwise);
+    }
+
+    /** In order, and without the damaged ones. It reads only a few more than are taken. */
+    private Stream<Point> readable(List<PointName> names) {
+        return names.stream()
+                .gather(Gatherers.mapConcurrent(LISTINGS_AT_ONCE, this::unlessDamaged))
+                .flatMap(Optional::stream);
+    }
+
+    private Optional<Point> unlessDamaged(PointName name) {
         try {
-            return read(name).deletions();
+            return Optional.of(read(name));
         } catch (BackupFailure failure) {
             if (!Setback.of(failure).isDamage()) {
                 throw failure;
             }
-            return List.of();
+            return Optional.empty();
         }
     }
 

@@ -14,10 +14,15 @@ import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Level;
+import dev.kvorum.core.ring.RedisConfig;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.ring.SlotRange;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The stored form of a manifest, and of the note of one range. Every later release must read it. */
@@ -102,11 +107,34 @@ final class ManifestJson {
         if (featureLevel >= Feature.PRIVATE_BUCKETS.level()) {
             out.writeBooleanField("private", bucket.markedPrivate());
         }
+        if (featureLevel >= Feature.STORED_CONFIG.level()) {
+            writeSettings("config", bucket.config().declared(), out);
+            writeSettings("configSet", bucket.config().set(), out);
+        }
         CacheLimit limit = bucket.cacheLimit();
         if (limit != null) {
             out.writeStringField("evictionPolicy", limit.policy().toString());
             out.writeNumberField("maxBytes", limit.maxBytes());
         }
+    }
+
+    private static void writeSettings(String field, SortedMap<RedisSetting, String> values, JsonGenerator out)
+            throws IOException {
+        writeList(
+                field,
+                List.copyOf(values.entrySet()),
+                (each, to) -> {
+                    to.writeStringField("name", each.getKey().word());
+                    to.writeStringField("value", each.getValue());
+                },
+                out);
+    }
+
+    private static SortedMap<RedisSetting, String> readSettings(String field, SealedJson in) throws IOException {
+        SortedMap<RedisSetting, String> values = new TreeMap<>();
+        in.list(field, each -> Map.entry(RedisSetting.parse(each.text("name")), each.text("value")))
+                .forEach(each -> values.put(each.getKey(), each.getValue()));
+        return values;
     }
 
     static BucketSettings readBucket(SealedJson in, int featureLevel) throws IOException {
@@ -121,10 +149,13 @@ final class ManifestJson {
                 readTraits(in, featureLevel));
         boolean isMarked = featureLevel >= Feature.PRIVATE_BUCKETS.level()
                 && in.at("private").getBooleanValue();
+        RedisConfig config = featureLevel >= Feature.STORED_CONFIG.level()
+                ? new RedisConfig(readSettings("config", in), readSettings("configSet", in))
+                : RedisConfig.NONE;
         CacheLimit limit = readCacheLimit(in);
         BucketSettings limited =
                 limit == null ? bucket : bucket.with(bucket.traits().limitedTo(limit));
-        return isMarked ? limited.asPrivate() : limited;
+        return (isMarked ? limited.asPrivate() : limited).with(config);
     }
 
     private static BucketTraits readTraits(SealedJson in, int featureLevel) throws IOException {

@@ -7,10 +7,12 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.StoredFile;
 import dev.kvorum.core.backup.log.Baseline;
+import dev.kvorum.core.backup.log.Events;
 import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.LogPaths;
 import dev.kvorum.core.backup.log.Point;
 import dev.kvorum.core.backup.log.PointName;
+import dev.kvorum.core.backup.log.Timeline;
 import dev.kvorum.core.lane.log.Deletions;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.SlotRange;
@@ -124,6 +126,20 @@ class LogArchiveIT {
         assertThat(Directories.files(store.resolve(PATHS.root()))).hasSize(40);
         assertThat(store.resolve(PATHS.root()).toFile().list()).containsExactly("000000001");
         assertThat(log.timeline().latest().orElseThrow().manifests()).hasSize(20);
+    }
+
+    @Test
+    void aFlushNamesItsBucketAlsoIfTheLastBackupLacksThat() {
+        var base = new Baseline("20270105T080000Z-3f9a", 1);
+        log.write(new Point(name(1, base), List.of(), List.of(), Replica.BUCKETS.subList(0, 1), 22));
+        log.write(new Point(name(2, base), List.of(), List.of(), Replica.BUCKETS, 22));
+        log.write(point(3, base));
+        var flush = new PointName(4, 4_000, base, PointName.Link.CONTINUES, true, 0);
+        log.write(new Point(flush, List.of(), List.of(new Deletions(2, 0)), List.of(), 22));
+
+        assertThat(log.events(new Timeline(log.names(), _ -> true), Replica.BUCKETS.subList(0, 1)))
+                .extracting(Events.Event::bucket)
+                .containsExactly("ordered");
     }
 
     @Test

@@ -132,7 +132,11 @@ public enum Feature {
     /** Nodes pin cuts for an export, and read from them. It is enough that all nodes support this level. */
     SNAPSHOTS(23),
     /** Many buckets share one log of changed keys in each shard, and the logs tell of flushes. */
-    SHARED_TRACKING(23);
+    SHARED_TRACKING(23),
+    /** A bucket has the settings of Redis that were declared for it, or that its clients have set. */
+    STORED_CONFIG(23),
+    /** A manifest after a pause names the last point of the idle log before it, and one with a flush its buckets. */
+    FULLER_MANIFESTS(23);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 23;

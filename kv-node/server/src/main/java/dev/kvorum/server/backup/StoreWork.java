@@ -146,7 +146,7 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 ? manifest.heading().beganMs()
                 : source.point().timeMs();
         RestoreCounts tally = new WriteBack(node, this::submit, storage.get(), largeTurn)
-                .send(chain, task.slots(), rewrite, takenMs, errand);
+                .send(chain, task.slots(), rewrite, takenMs, task.beganMs(), errand);
         Findings findings = tally.findings();
         if (manifest.heading().partial()
                 && Objects.requireNonNull(node.founded()).has(Feature.UNDO)) {

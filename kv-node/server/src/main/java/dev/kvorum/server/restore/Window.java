@@ -33,6 +33,9 @@ final class Window {
 
     private record Open(Sent sent, Sibling value) {}
 
+    /** When the restore began, by the cluster's clock. */
+    final long beganMs;
+
     private final Requests requests;
     private final Pacing pacing;
     private final Lock largeTurn;
@@ -41,7 +44,8 @@ final class Window {
     private RestoreCounts tally = RestoreCounts.NONE;
 
     /** @param largeTurn lets one of the node's windows at a time send a large value */
-    Window(Requests requests, Pacing pacing, Lock largeTurn) {
+    Window(Requests requests, Pacing pacing, Lock largeTurn, long beganMs) {
+        this.beganMs = beganMs;
         this.largeTurn = largeTurn;
         this.requests = requests;
         this.pacing = pacing;
@@ -50,7 +54,7 @@ final class Window {
     /** Sends the write of one key, and counts its reply later. */
     void add(ClientRequest request, Sibling value) {
         if (isLarge(request)) {
-            count(Rewrite.count(request.key(), List.of(value), ask(request)));
+            count(Rewrite.count(request.key(), List.of(value), ask(request), beganMs));
             return;
         }
         while (open.size() >= MAX_WRITES || openBytes >= MAX_BYTES) {
@@ -113,7 +117,7 @@ final class Window {
         Open oldest = open.remove();
         ClientRequest request = oldest.sent.request;
         openBytes -= request.operation().sizeBytes();
-        count(Rewrite.count(request.key(), List.of(oldest.value), await(oldest.sent)));
+        count(Rewrite.count(request.key(), List.of(oldest.value), await(oldest.sent), beganMs));
     }
 
     private Sent send(ClientRequest request) {

@@ -12,6 +12,7 @@ import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.command.StoredLibraries;
 import dev.kvorum.core.redis.streams.StreamLog;
 import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.RequestId;
@@ -61,8 +62,10 @@ public final class WriteBack {
      * can be repeated. The keys wait on the disk until the whole range has passed its checks.
      *
      * @param takenMs the time whose state the chain holds
+     * @param beganMs when the restore began
      */
-    public RestoreCounts send(Chain chain, SlotRange slots, Rewrite rewrite, long takenMs, Pacing pacing) {
+    public RestoreCounts send(
+            Chain chain, SlotRange slots, Rewrite rewrite, long takenMs, long beganMs, Pacing pacing) {
         if (!rewrite.concerns(slots)) {
             return RestoreCounts.NONE;
         }
@@ -72,7 +75,7 @@ public final class WriteBack {
             chain.read(slots, (key, object) -> sort(key, object, rewrite, keys, pages), pacing);
             keys.flush();
             pages.flush();
-            var window = new Window(requests, pacing, largeTurn);
+            var window = new Window(requests, pacing, largeTurn, beganMs);
             for (long index = 0; index < keys.count(); index++) {
                 Spool.Entry stored = keys.get(index);
                 if (rewrite.isLibraries(stored.key())) {
@@ -141,7 +144,7 @@ public final class WriteBack {
                 RestoreCounts copied = new PagedCopy(key, put, pages, random.nextLong())
                         .run(program -> window.askOnce(once(program, into)));
                 var present = new PagedComparison(key, pages, each -> window.read(request(each, READ, into)));
-                window.count(copied.kept() == 0 ? copied : present.count(values.getFirst()));
+                window.count(copied.kept() == 0 ? copied : present.count(values.getFirst(), window.beganMs));
             }
         }
     }
@@ -149,11 +152,15 @@ public final class WriteBack {
     /** One after the other, so that the same value is the newest again. A write that is repeated may add a copy. */
     private static RestoreCounts writeSiblings(ClientRequest first, List<Sibling> values, Window window) {
         Key key = first.key();
-        RestoreCounts result = Rewrite.count(key, values, window.ask(first));
+        ClientReply reply = window.ask(first);
+        RestoreCounts result = Rewrite.count(key, values, reply, window.beganMs);
+        if (reply instanceof ClientReply.ConditionFailed) {
+            return result;
+        }
         for (int at = 1; at < values.size() && result.written() > 0; at++) {
             Operation further = Rewrite.beside(values.get(at));
             var request = new ClientRequest(key, further, first.levels(), Version.EMPTY, 0, Window.TIMEOUT_MS);
-            result = Rewrite.count(key, values, window.ask(request));
+            result = Rewrite.count(key, values, window.ask(request), window.beganMs);
         }
         return result;
     }

@@ -4,6 +4,7 @@ import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.lane.log.Deletions;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.ring.change.Row;
@@ -233,14 +234,18 @@ public final class ChangeLogDraft {
 
     private Point pointOf(Closing attempt, Cluster cluster) {
         Uploads uploads = attempt.uploads();
+        boolean isFuller = cluster.featureLevel() >= Feature.FULLER_MANIFESTS.level();
+        PointName.Link link = linkAt(attempt.timeMs());
         var name = new PointName(
                 attempt.sequence(),
                 attempt.timeMs(),
                 uploads.hasLedCopies() ? null : attempt.base(),
-                linkAt(attempt.timeMs()),
+                link,
                 uploads.deletions().stream().anyMatch(Deletions::isFlush),
-                uploads.deletions().stream().mapToLong(Deletions::keys).sum());
-        List<BucketSettings> buckets = tail.lacksBuckets() ? cluster.buckets() : List.of();
+                uploads.deletions().stream().mapToLong(Deletions::keys).sum(),
+                isFuller && link != PointName.Link.CONTINUES ? tail.idleUntilMs() : 0);
+        List<BucketSettings> buckets =
+                tail.lacksBuckets() || (isFuller && name.hasFlush()) ? cluster.buckets() : List.of();
         return new Point(name, uploads.files(), uploads.deletions(), buckets, cluster.featureLevel());
     }
 

@@ -122,7 +122,7 @@ public final class Events {
      * Oldest first.
      *
      * @param deletions of a manifest that is {@link #needed}; none if it cannot be read
-     * @param buckets of the cluster, by number
+     * @param buckets of the cluster, by number, from a time after these events
      */
     public List<Event> list(Function<PointName, List<Deletions>> deletions, List<BucketSettings> buckets) {
         List<Event> events = new ArrayList<>();

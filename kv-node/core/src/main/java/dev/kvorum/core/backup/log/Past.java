@@ -46,7 +46,7 @@ public record Past(SequencedMap<String, Timeline> timelines) {
                 long first = Math.min(log.firstNeeded(), whole.firstNeeded(keptSinceMs));
                 List<PointName> kept =
                         names.stream().filter(name -> name.sequence() >= first).toList();
-                timelines.put(cluster, new Timeline(kept, hasBackup, log.tail()));
+                timelines.put(cluster, new Timeline(kept, hasBackup, log.tail(), log.sequence()));
             } else {
                 timelines.put(cluster, whole);
             }

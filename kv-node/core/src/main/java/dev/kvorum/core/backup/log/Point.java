@@ -10,7 +10,8 @@ import java.util.List;
  * A manifest of the change log. The authority commits it before it is written, so all leaders write the same.
  *
  * @param files what the nodes have recorded since the manifest before
- * @param buckets by number; empty if they are those of the manifest before. The first one of each base has them
+ * @param buckets by number; empty if they are those of the manifest before. The first one of each base has them,
+ *     and from feature level 23 on each with a flush
  */
 public record Point(
         PointName name,

@@ -21,14 +21,26 @@ import org.jspecify.annotations.Nullable;
  * @param timeMs the point holds no change that was made after this time of the cluster's clock
  * @param base null if the manifest gives no restorable point, and only adds its files to the next
  * @param deletions how many keys were deleted one by one since the manifest before
+ * @param idleUntilMs after a pause or a gap, the time of the last point before it, if that got no manifest because
+ *     nothing had changed; otherwise 0, and always below feature level 23
  */
 public record PointName(
-        long sequence, long timeMs, @Nullable Baseline base, Link link, boolean hasFlush, long deletions) {
+        long sequence,
+        long timeMs,
+        @Nullable Baseline base,
+        Link link,
+        boolean hasFlush,
+        long deletions,
+        long idleUntilMs) {
+
+    private static final int FLUSH = 1;
+    private static final int IDLE = 2;
 
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmssSSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
-    private static final Pattern FORM = Pattern.compile(
-            "(\\d{12,18})_(\\d{8}T\\d{9}Z)_(?:none|([\\w-]+?)_(\\d{1,18}))_([bpc])(f?)_(\\d{1,18})\\.json");
+    private static final Pattern FORM =
+            Pattern.compile("(\\d{12,18})_(\\d{8}T\\d{9}Z)_(?:none|([\\w-]+?)_(\\d{1,18}))_([bpc])(f?)_(\\d{1,18})"
+                    + "(?:_i(\\d{1,18}))?\\.json");
 
     /** How a manifest follows those before it. Its name has the first letter. */
     public enum Link {
@@ -37,6 +49,10 @@ public record PointName(
         /** Nothing is missing, but for a while before it there has been no point. */
         PAUSED,
         CONTINUES
+    }
+
+    public PointName(long sequence, long timeMs, @Nullable Baseline base, Link link, boolean hasFlush, long deletions) {
+        this(sequence, timeMs, base, link, hasFlush, deletions, 0);
     }
 
     /** Empty unless the text is such a name. */
@@ -52,14 +68,15 @@ public record PointName(
                     parts.group(3) == null ? null : new Baseline(parts.group(3), Long.parseLong(parts.group(4))),
                     Link.values()["bpc".indexOf(parts.group(5))],
                     !parts.group(6).isEmpty(),
-                    Long.parseLong(parts.group(7))));
+                    Long.parseLong(parts.group(7)),
+                    parts.group(8) == null ? 0 : Long.parseLong(parts.group(8))));
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }
     }
 
     public PointName on(Baseline other) {
-        return new PointName(sequence, timeMs, other, link, hasFlush, deletions);
+        return new PointName(sequence, timeMs, other, link, hasFlush, deletions, idleUntilMs);
     }
 
     public PointRef ref() {
@@ -67,25 +84,36 @@ public record PointName(
     }
 
     static PointName read(WireReader in) {
+        long sequence = in.getVar();
+        long timeMs = in.getVar();
+        Baseline base = Baseline.read(in);
+        Link link = in.getEnum(Link.values());
+        int flags = in.getByte();
         return new PointName(
-                in.getVar(), in.getVar(), Baseline.read(in), in.getEnum(Link.values()), in.getByte() != 0, in.getVar());
+                sequence, timeMs, base, link, (flags & FLUSH) != 0, in.getVar(), (flags & IDLE) == 0 ? 0 : in.getVar());
     }
 
     void write(WireWriter out) {
         Baseline.write(base, out.putVar(sequence).putVar(timeMs));
-        out.putEnum(link).putByte(hasFlush ? 1 : 0).putVar(deletions);
+        out.putEnum(link)
+                .putByte((hasFlush ? FLUSH : 0) | (idleUntilMs == 0 ? 0 : IDLE))
+                .putVar(deletions);
+        if (idleUntilMs != 0) {
+            out.putVar(idleUntilMs);
+        }
     }
 
     @Override
     public String toString() {
         return String.format(
                 Locale.ROOT,
-                "%012d_%s_%s_%c%s_%d.json",
+                "%012d_%s_%s_%c%s_%d%s.json",
                 sequence,
                 TIME.format(Instant.ofEpochMilli(timeMs)),
                 base == null ? "none" : base.backup() + "_" + base.from(),
                 Character.toLowerCase(link.name().charAt(0)),
                 hasFlush ? "f" : "",
-                deletions);
+                deletions,
+                idleUntilMs == 0 ? "" : "_i" + idleUntilMs);
     }
 }

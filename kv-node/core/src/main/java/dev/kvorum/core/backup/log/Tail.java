@@ -17,6 +17,11 @@ public record Tail(@Nullable PointName last, long pointMs, long rangeFromMs, boo
 
     static final Tail NONE = new Tail(null, 0, 0, true);
 
+    /** The time of the newest point, unless that is known to have a manifest; then 0. */
+    long idleUntilMs() {
+        return last != null && last.timeMs() == pointMs ? 0 : pointMs;
+    }
+
     Tail broken() {
         return new Tail(null, pointMs, 0, true);
     }

@@ -66,29 +66,30 @@ public final class Timeline {
 
     private final List<Range> ranges = new ArrayList<>();
 
-    private final Tail tail;
+    /** By the sequence number of a range's last manifest, the time of the last later point that had no changes. */
+    private final TreeMap<Long, Long> idleUntilMs = new TreeMap<>();
 
     /** Why the manifests after the last range give no points; null if there are none. */
     private @Nullable Reason unusable = Reason.GAP;
 
     /** @param hasBackup whether the store has the cluster's backup with this id, and it is not condemned */
     public Timeline(Collection<PointName> listed, Predicate<String> hasBackup) {
-        this(listed, hasBackup, Tail.NONE);
+        this(listed, hasBackup, Tail.NONE, 0);
     }
 
     /**
      * For a cluster that runs. Its authority knows the later points of an idle log, and which manifest is the newest.
      *
      * @param tail from before the listing began
+     * @param committed the sequence number of the last manifest that was committed then
      */
-    public Timeline(Collection<PointName> listed, Predicate<String> hasBackup, Tail tail) {
-        this.tail = tail;
+    public Timeline(Collection<PointName> listed, Predicate<String> hasBackup, Tail tail, long committed) {
         PointName written = tail.last();
         boolean isLost = written != null && listed.stream().allMatch(name -> name.sequence() < written.sequence());
         names = Stream.concat(listed.stream(), Stream.ofNullable(isLost ? written : null))
                 .sorted(Comparator.comparingLong(PointName::sequence))
                 .toList();
-        judge(hasBackup, isLost ? written : null);
+        judge(hasBackup, isLost ? written : null, written == null ? committed : written.sequence(), tail.pointMs());
         if (!ranges.isEmpty()) {
             // Pruning leaves the points that were made while the oldest base ran.
             cutOff.headMap(ranges.getFirst().first.sequence())
@@ -97,11 +98,15 @@ public final class Timeline {
         }
     }
 
-    private void judge(Predicate<String> hasBackup, @Nullable PointName lost) {
+    /** The authority has had a point at {@code tailMs}, with no changes since the manifest {@code tailSequence}. */
+    private void judge(Predicate<String> hasBackup, @Nullable PointName lost, long tailSequence, long tailMs) {
         long unbrokenFrom = 0;
         long previous = -1;
         Baseline usable = null;
         for (PointName name : names) {
+            if (name.sequence() == previous + 1) {
+                extend(name.idleUntilMs());
+            }
             boolean begins = name.link() == PointName.Link.BEGINS;
             if (begins || name.sequence() != previous + 1 || name.equals(lost)) {
                 unbrokenFrom = name.sequence() + (name.equals(lost) ? 1 : 0);
@@ -110,24 +115,38 @@ public final class Timeline {
             }
             previous = name.sequence();
             Baseline own = name.base();
-            if (own == null) {
-                continue;
+            if (own != null) {
+                boolean isListed = hasBackup.test(own.backup());
+                usable = isListed && own.from() >= unbrokenFrom ? own : usable;
+                take(name, usable, isListed ? unbrokenFrom - 1 : null);
             }
-            boolean isListed = hasBackup.test(own.backup());
-            usable = isListed && own.from() >= unbrokenFrom ? own : usable;
-            if (!Objects.equals(usable, baseOf(name))) {
-                bases.put(name.sequence(), Optional.ofNullable(usable));
+            if (name.sequence() == tailSequence) {
+                extend(tailMs);
             }
-            if (usable != null) {
-                boolean hasPaused = unusable == null && name.link() != PointName.Link.CONTINUES;
-                add(name, hasPaused ? Reason.NO_POINTS : unusable);
-                unusable = null;
-            } else if (isListed) {
-                cutOff.put(name.sequence(), unbrokenFrom - 1);
-                unusable = Reason.FILE_MISSING;
-            } else {
-                unusable = Reason.NO_BACKUP;
-            }
+        }
+    }
+
+    /** @param missing the manifest without which the point's own base is of no use; null if that base is gone */
+    private void take(PointName name, @Nullable Baseline usable, @Nullable Long missing) {
+        if (!Objects.equals(usable, baseOf(name))) {
+            bases.put(name.sequence(), Optional.ofNullable(usable));
+        }
+        if (usable != null) {
+            boolean hasPaused = unusable == null && name.link() != PointName.Link.CONTINUES;
+            add(name, hasPaused ? Reason.NO_POINTS : unusable);
+            unusable = null;
+        } else if (missing != null) {
+            cutOff.put(name.sequence(), missing);
+            unusable = Reason.FILE_MISSING;
+        } else {
+            unusable = Reason.NO_BACKUP;
+        }
+    }
+
+    /** Lets the last range reach this time, unless a later point than its last has a manifest, or may have had one. */
+    private void extend(long untilMs) {
+        if (unusable == null) {
+            idleUntilMs.merge(ranges.getLast().last.sequence(), untilMs, Math::max);
         }
     }
 
@@ -149,7 +168,7 @@ public final class Timeline {
 
     /** The last time that the range covers. While nothing changes, that is later than its last manifest. */
     public long untilMs(Range range) {
-        return range.last.equals(tail.last()) ? Math.max(range.last.timeMs(), tail.pointMs()) : range.last.timeMs();
+        return Math.max(range.last.timeMs(), idleUntilMs.getOrDefault(range.last.sequence(), 0L));
     }
 
     /** Why the manifests after the last range cannot be restored; empty if there are none. */

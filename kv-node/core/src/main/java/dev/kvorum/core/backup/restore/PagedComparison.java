@@ -23,15 +23,17 @@ import org.jspecify.annotations.Nullable;
 public record PagedComparison(Key key, Function<PageId, byte[]> pages, Function<Key, ClientReply> read) {
     private static final PageId ANY = new PageId(0, 0);
 
-    public RestoreCounts count(Sibling wanted) {
+    public RestoreCounts count(Sibling wanted, long beganMs) {
         Sibling found = valueOf(key);
+        if (found == null) {
+            return RestoreCounts.ofDifferent(key);
+        }
         try {
-            boolean isEqual = found != null
-                    && found.kind() == wanted.kind()
+            boolean isEqual = found.kind() == wanted.kind()
                     && found.expiresAtMs() == wanted.expiresAtMs()
                     && found.contentType().equals(wanted.contentType())
                     && areEqual(wanted.value(), found.value());
-            return isEqual ? RestoreCounts.KEPT_EQUAL : RestoreCounts.ofDifferent(key);
+            return isEqual ? RestoreCounts.ofEqual(found.hlc(), beganMs) : RestoreCounts.ofDifferent(key);
         } catch (CommandError _) {
             return RestoreCounts.ofDifferent(key);
         }

@@ -4,6 +4,7 @@ import dev.kvorum.core.backup.job.Findings;
 import dev.kvorum.core.backup.job.Findings.Kind;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Hlc;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -17,7 +18,7 @@ public record RestoreCounts(long written, long kept, Findings findings) {
     public static final RestoreCounts EXPIRED = of(Findings.one(Kind.EXPIRED));
     public static final RestoreCounts FLATTENED = of(Findings.one(Kind.FLATTENED));
     static final RestoreCounts WRITTEN = new RestoreCounts(1, 0, Findings.NONE);
-    static final RestoreCounts KEPT_EQUAL = new RestoreCounts(0, 1, Findings.NONE);
+    private static final RestoreCounts KEPT_EQUAL = new RestoreCounts(0, 1, Findings.NONE);
 
     private static final int SHOWN_CHARACTERS = 40;
 
@@ -27,6 +28,14 @@ public record RestoreCounts(long written, long kept, Findings findings) {
 
     public static RestoreCounts ofUnfit(Key key, String why) {
         return of(Findings.one(Kind.UNFIT, quoted(key) + " (" + why + ")"));
+    }
+
+    /**
+     * Counts a key that has the backup's value. If it has got that since the restore began, a write or a whole range
+     * was repeated, and the key did not exist before.
+     */
+    static RestoreCounts ofEqual(long revision, long beganMs) {
+        return Hlc.millis(revision) > beganMs ? WRITTEN : KEPT_EQUAL;
     }
 
     static RestoreCounts ofDifferent(Key key) {

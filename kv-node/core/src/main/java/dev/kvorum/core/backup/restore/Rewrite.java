@@ -141,8 +141,8 @@ public final class Rewrite {
         return !bucket.isLed() && bucket.conflict() == BucketSettings.Conflict.SIBLINGS;
     }
 
-    /** Counts the last reply to the write of a key's first value. */
-    public static RestoreCounts count(Key key, List<Sibling> values, ClientReply reply) {
+    /** Counts the last reply to the write of a key's first value, in a restore that began at this time. */
+    public static RestoreCounts count(Key key, List<Sibling> values, ClientReply reply, long beganMs) {
         if (reply instanceof ClientReply.ConditionFailed(KvObject present, long nowMs, var _)) {
             List<Sibling> wanted =
                     values.stream().filter(each -> each.isLive(nowMs)).toList();
@@ -150,7 +150,7 @@ public final class Rewrite {
             if ((present.newest(nowMs) == null) == (values.getLast().kind() == Kind.TOMBSTONE)
                     && areAmong(wanted, found)
                     && areAmong(found, wanted)) {
-                return RestoreCounts.KEPT_EQUAL;
+                return RestoreCounts.ofEqual(present.highestHlc(), beganMs);
             }
         }
         return RestoreCounts.of(key, reply);

@@ -77,8 +77,13 @@ public sealed interface JobEffect {
     /** Ends the cut, or releases its snapshot. Follows each {@link HoldCut} once. */
     record ReleaseCut(long cut) implements JobEffect {}
 
-    /** Reads and checks a range, and writes the selected keys, if any, into the cluster: {@code RangeRead}. */
-    record ReadRange(long task, RestoreSource source, SlotRange slots, JobOrder.@Nullable Selection selection)
+    /**
+     * Reads and checks a range, and writes the selected keys, if any, into the cluster: {@code RangeRead}.
+     *
+     * @param beganMs when the job began, by the cluster's clock
+     */
+    record ReadRange(
+            long task, RestoreSource source, SlotRange slots, JobOrder.@Nullable Selection selection, long beganMs)
             implements Task {
         public BackupRef backup() {
             return source.backup();

@@ -144,7 +144,7 @@ final class Ranges {
         SlotRange slots = desk.jobs().ranges().get(range);
         if (job.kind() != JobOrder.Kind.BACKUP) {
             return new JobEffect.ReadRange(
-                    task, job.subject().source(), slots, job.order().selection());
+                    task, job.subject().source(), slots, job.order().selection(), job.beganAtMs());
         }
         if (joint().applies()) {
             return new JobEffect.UploadCut(task, job.subject(), cuts.taskOf(range));

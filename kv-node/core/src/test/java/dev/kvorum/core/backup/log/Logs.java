@@ -97,6 +97,6 @@ final class Logs {
     }
 
     Timeline timeline(Tail tail) {
-        return new Timeline(names, catalogue(this).idsOf(cluster), tail);
+        return new Timeline(names, catalogue(this).idsOf(cluster), tail, sequence);
     }
 }

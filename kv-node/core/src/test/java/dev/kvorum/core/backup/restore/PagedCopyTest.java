@@ -9,11 +9,15 @@ import dev.kvorum.core.command.MemoryRedis;
 import dev.kvorum.core.command.Orphans;
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.redis.tree.PageId;
+import dev.kvorum.core.request.Achieved;
+import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.version.Hlc;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.version.Sibling;
 import java.util.LinkedHashMap;
@@ -31,6 +35,7 @@ class PagedCopyTest {
 
     private static final BucketSettings BUCKET = BucketSettings.led("redis");
     private static final int ELEMENTS = 300;
+    private static final Achieved ACHIEVED = new Achieved(2, 1, Durability.FSYNC, 1, Achieved.Repair.NONE_NEEDED);
 
     private final MemoryRedis redis = MemoryRedis.led();
     private final Key key = redis.key("list");
@@ -42,6 +47,26 @@ class PagedCopyTest {
             redis.call("RPUSH", "list", element + "x".repeat(5_000));
         }
         backup.putAll(redis.store);
+    }
+
+    @Test
+    void anEqualKeyFromAfterTheRestoresBeginningCountsAsWritten() {
+        KvObject present = Objects.requireNonNull(backup.get(key));
+        Sibling value = present.siblings().getFirst();
+        long writtenMs = Hlc.millis(value.hlc());
+        var met = new ClientReply.ConditionFailed(present, writtenMs, ACHIEVED);
+        var paged = new PagedComparison(
+                key,
+                id -> Objects.requireNonNull(backup.get(key.hidden(id.name())))
+                        .siblings()
+                        .getFirst()
+                        .value(),
+                each -> new ClientReply.Value(Objects.requireNonNull(backup.get(each)), writtenMs, ACHIEVED));
+
+        assertThat(Rewrite.count(key, List.of(value), met, writtenMs - 1)).isEqualTo(RestoreCounts.WRITTEN);
+        assertThat(paged.count(value, writtenMs - 1)).isEqualTo(RestoreCounts.WRITTEN);
+        assertThat(Rewrite.count(key, List.of(value), met, writtenMs).kept()).isOne();
+        assertThat(paged.count(value, writtenMs).kept()).isOne();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.kvorum.core.node.changelog;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandId;
@@ -21,6 +22,7 @@ import dev.kvorum.core.backup.log.LogFile;
 import dev.kvorum.core.backup.log.LogSettings;
 import dev.kvorum.core.backup.log.Point;
 import dev.kvorum.core.backup.log.PointName;
+import dev.kvorum.core.backup.log.Timeline;
 import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
@@ -39,10 +41,13 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three runners with the authority's rules, lanes that obey at once, and a store in memory. */
 class LogRunnerTest {
@@ -170,6 +175,40 @@ class LogRunnerTest {
         assertThat(uploaded).contains("x");
         assertThat(log().trouble().gaps()).isZero();
         assertThat(manifests).extracting(each -> each.name().link()).contains(PointName.Link.PAUSED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theNewestPointOfAnIdleLogStaysRestorableAfterAPauseOrAGap(boolean isGap) {
+        pass(30_000);
+        long pointMs = log().tail().pointMs();
+        PointName last = manifests.getLast().name();
+        assertThat(last.timeMs()).isLessThan(pointMs);
+        Map<NodeId, Running> away = Map.of(B, process(B), C, process(C));
+        running.keySet().removeAll(away.keySet());
+        pass(60_000);
+        if (isGap) {
+            away.keySet().forEach(this::start);
+        } else {
+            running.putAll(away);
+        }
+
+        for (int second = 0; second < 20; second++) {
+            pass(1_000);
+            assertThat(timeline(_ -> true).at(pointMs).point()).isEqualTo(last);
+        }
+        assertThat(timeline(_ -> true).ranges()).hasSize(2);
+        assertThatThrownBy(() -> timeline(_ -> true).at(pointMs + 1)).isInstanceOf(BackupFailure.class);
+        assertThatThrownBy(() -> timeline(name -> !name.equals(last)).at(pointMs))
+                .isInstanceOf(BackupFailure.class);
+    }
+
+    private Timeline timeline(Predicate<PointName> isListed) {
+        List<PointName> names = manifests.stream()
+                .map(each -> PointName.parse(each.name().toString()).orElseThrow())
+                .filter(isListed)
+                .toList();
+        return new Timeline(names, _ -> true, cluster.stored().changeLog().tail(), log().sequence());
     }
 
     @Test
