@@ -523,6 +523,39 @@ spec:
                   \ shardedRedis or database numbers."
                 items:
                   properties:
+                    config:
+                      description: "Settings of Redis, as in a redis.conf. A client's\
+                        \ CONFIG SET overrides one until it is changed here."
+                      properties:
+                        hll-sparse-max-bytes:
+                          description: "Above this size, a HyperLogLog becomes dense.\
+                            \ Defaults to 3000."
+                          maximum: 999999999
+                          minimum: 0
+                          type: "integer"
+                        notify-keyspace-events:
+                          description: "Which keyspace notifications are published,\
+                            \ such as Ex. Defaults to none."
+                          maxLength: 32
+                          pattern: "^[Ag$lshzxeKEtdn]*$"
+                          type: "string"
+                        slowlog-log-slower-than:
+                          description: "From how many microseconds on a command is\
+                            \ slow; -1 for never. Defaults to 10000."
+                          minimum: -1
+                          type: "integer"
+                        slowlog-max-len:
+                          description: "How many entries SLOWLOG shows. Defaults to\
+                            \ 1024."
+                          maximum: 1024
+                          minimum: 0
+                          type: "integer"
+                        tracking-table-max-keys:
+                          description: "How many keys each event loop tracks for client-side\
+                            \ caches; 0 for no limit. Defaults to 1000000."
+                          minimum: 0
+                          type: "integer"
+                      type: "object"
                     conflict:
                       description: "How concurrent writes are resolved. siblings (the\
                         \ default) keeps all values. lww keeps the last one, and needs\

@@ -161,7 +161,12 @@ public record Bucket(
         @JsonPropertyDescription("Which pipelined commands keep their order with crossSlot: all of a connection"
                 + " (connection, the default, as in Redis), or only those on the same key (key), which is faster.")
         @Nullable
-        PipelineOrder pipelineOrder) {
+        PipelineOrder pipelineOrder,
+
+        @JsonPropertyDescription("Settings of Redis, as in a redis.conf. A client's CONFIG SET overrides one until it"
+                + " is changed here.")
+        @Nullable
+        RedisConfig config) {
 
     /** The name of the bucket that every cluster has. */
     public static final String DEFAULT = "default";
@@ -228,7 +233,8 @@ public record Bucket(
     private static Bucket plain(String name, Mode mode, boolean redis, boolean cross) {
         Conflict conflict = Conflict.SIBLINGS;
         return new Bucket(
-                name, mode, conflict, null, null, false, null, null, null, null, null, null, null, redis, cross, null);
+                name, mode, conflict, null, null, false, null, null, null, null, null, null, null, redis, cross, null,
+                null);
     }
 
     Bucket withDatabase(int number) {
@@ -248,7 +254,8 @@ public record Bucket(
                 evictionPolicy,
                 redis,
                 crossSlot,
-                pipelineOrder);
+                pipelineOrder,
+                config);
     }
 
     /** How the replicas of a key agree. */

@@ -104,6 +104,7 @@ public final class SpecRules {
         spec.buckets().forEach(this::judgeBucket);
         spec.buckets().forEach(this::judgeNeedOfLeader);
         spec.buckets().forEach(this::judgeCache);
+        spec.buckets().forEach(this::judgeConfig);
         spec.buckets().stream()
                 .filter(bucket -> bucket.mode() == Bucket.Mode.LEADER)
                 .forEach(this::judgeLeaderBucket);
@@ -118,6 +119,13 @@ public final class SpecRules {
                         || Objects.requireNonNullElse(bucket.maxPairBytes(), 0) <= Bucket.MAX_QUORUM_PAIR_BYTES,
                 "bucket " + bucket.name() + " has maxPairBytes above " + Bucket.MAX_QUORUM_PAIR_BYTES
                         + "; lower it, or use a bucket with mode: leader");
+    }
+
+    private void judgeConfig(Bucket bucket) {
+        unless(
+                bucket.config() == null || bucket.config().isValid(),
+                "bucket " + bucket.name() + " has a value in config that its setting does not allow; see"
+                        + " `kubectl explain kvc.spec.buckets.config`");
     }
 
     private void judgeCache(Bucket bucket) {

@@ -1,6 +1,5 @@
 package dev.kvorum.backup;
 
-import java.util.Iterator;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.PointRef;
 import dev.kvorum.core.backup.job.Setback;
@@ -22,6 +21,7 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package dev.kvorum.operator.node;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import dev.kvorum.crds.spec.RedisConfig;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -123,8 +124,11 @@ public record BootstrapDocument(
 
     /**
      * A bucket with its settings. {@code read} and {@code write} say how many replicas a request waits for:
-     * {@code one}, {@code quorum}, {@code all} or a number. The last ten fields are null at their defaults, because
+     * {@code one}, {@code quorum}, {@code all} or a number. The last twelve fields are null at their defaults, because
      * older nodes refuse fields that they do not know.
+     *
+     * @param config the declared settings of Redis
+     * @param configSet those that clients have set. Nodes take them only for a new bucket
      */
     @JsonIgnoreProperties(ignoreUnknown = true)
     @JsonInclude(JsonInclude.Include.NON_NULL)
@@ -144,7 +148,9 @@ public record BootstrapDocument(
             @Nullable String evictionPolicy,
             @Nullable Boolean redis,
             @Nullable Boolean crossSlot,
-            @Nullable String pipelineOrder) {
+            @Nullable String pipelineOrder,
+            @Nullable RedisConfig config,
+            @Nullable RedisConfig configSet) {
 
         private static final int REDIS_LEVEL = 15;
         private static final int CROSS_SLOT_LEVEL = 16;
@@ -160,7 +166,7 @@ public record BootstrapDocument(
                 @Nullable Integer database) {
             this(
                     name, mode, conflict, read, write, sloppy, database, null, null, null, null, null, null, null, null,
-                    null);
+                    null, null, null);
         }
 
         public boolean hasDatabases() {
@@ -195,14 +201,20 @@ public record BootstrapDocument(
         }
 
         public Bucket withDatabase(@Nullable Integer number) {
-            return with(read, write, number);
+            return with(read, write, number, configSet);
         }
 
         public Bucket withLevels(Object reading, Object writing) {
-            return with(reading, writing, database);
+            return with(reading, writing, database, configSet);
         }
 
-        private Bucket with(Object reading, Object writing, @Nullable Integer number) {
+        /** With what clients had set in the stored bucket, as far as this one declares the same. */
+        public Bucket continuing(Bucket stored) {
+            RedisConfig set = stored.configSet;
+            return with(read, write, database, set == null ? null : set.whereEqual(stored.config, config));
+        }
+
+        private Bucket with(Object reading, Object writing, @Nullable Integer number, @Nullable RedisConfig set) {
             return new Bucket(
                     name,
                     mode,
@@ -219,7 +231,9 @@ public record BootstrapDocument(
                     evictionPolicy,
                     redis,
                     crossSlot,
-                    pipelineOrder);
+                    pipelineOrder,
+                    config,
+                    set);
         }
     }
 }

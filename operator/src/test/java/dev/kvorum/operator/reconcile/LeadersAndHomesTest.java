@@ -56,6 +56,8 @@ class LeadersAndHomesTest {
                 null,
                 null,
                 null,
+                null,
+                null,
                 null);
         for (String traits : List.of(
                 "oneSlot: true, splitTransactions: true, maxPairBytes: 20000",
@@ -66,6 +68,16 @@ class LeadersAndHomesTest {
         }
         assertThat(Serialization.unmarshal(Serialization.asJson(held), Bucket.class))
                 .isEqualTo(held);
+    }
+
+    @Test
+    void settingsOfRedisAreDeclaredChangedAndRemoved() {
+        askFor("config: {notify-keyspace-events: Ex, slowlog-max-len: 7}");
+        assertThat(sentBuckets()).contains("\"notify-keyspace-events\":\"Ex\"", "\"slowlog-max-len\":7");
+        askFor("config: {notify-keyspace-events: ''}");
+        assertThat(sentBuckets()).contains("\"config\":{\"notify-keyspace-events\":\"\"}");
+        askFor("config: {}");
+        assertThat(sentBuckets()).doesNotContain("config");
     }
 
     @Test

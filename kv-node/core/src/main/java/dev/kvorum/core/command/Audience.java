@@ -47,7 +47,7 @@ public interface Audience {
         return 0;
     }
 
-    /** The bucket's {@code hll-sparse-max-bytes}, which nodes spread like its {@code notify-keyspace-events}. */
+    /** The bucket's {@code hll-sparse-max-bytes}. */
     default int maxSparseBytes(int bucket) {
         return HyperLogLogCommands.MAX_SPARSE_BYTES;
     }

@@ -38,7 +38,7 @@ final class TrackingLogs implements Leading.Listener {
     private static final int SHARED = -1;
 
     /** A question for the end of a log. It waits for a majority's confirmation of the term, and then for rounds. */
-    private static final class Search {
+    private final class Search {
         final int shard;
         final int log;
         final FindSharedLogEnd question;
@@ -50,7 +50,7 @@ final class TrackingLogs implements Leading.Listener {
 
         boolean hasFailed;
 
-        Search(LaneState here, Leading leading, int shard, int log, FindSharedLogEnd question, Consumer<Answer> door) {
+        Search(int shard, int log, FindSharedLogEnd question, Consumer<Answer> door) {
             this.shard = shard;
             this.log = log;
             this.question = question;
@@ -98,7 +98,7 @@ final class TrackingLogs implements Leading.Listener {
         } else if (searches.size() >= MAX_WAITING) {
             door.accept(Unanswered.OVERLOADED);
         } else {
-            var search = new Search(here, leading, shard, log, question, door);
+            var search = new Search(shard, log, question, door);
             searches.add(search);
             leading.take(shard, search.confirmation);
         }

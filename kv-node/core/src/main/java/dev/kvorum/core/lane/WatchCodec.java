@@ -174,14 +174,8 @@ final class WatchCodec {
             case COUNTED -> new FromLeader(id, new Counted((int) in.getVar()));
             case FIND_LOG_END ->
                 new ToLeader(id, new FindLogEnd((int) in.getVar(), SlotRange.read(in), in.getByte() == 1));
-            case FIND_SHARED_LOG_END ->
-                new ToLeader(
-                        id,
-                        new FindSharedLogEnd((int) in.getVar(), SlotRange.read(in), readBuckets(in), readBuckets(in)));
-            case READ_LOG ->
-                new ToLeader(
-                        id,
-                        new ReadLog((int) in.getVar(), SlotRange.read(in), readPosition(in), in.getEnum(Lag.values())));
+            case FIND_SHARED_LOG_END -> new ToLeader(id, readFindShared(in));
+            case READ_LOG -> new ToLeader(id, readReadLog(in));
             case LOG_POSITION -> new FromLeader(id, readPosition(in));
             case LOGGED ->
                 new FromLeader(id, new Logged(in.getList(Long.BYTES, _ -> new KeyChange(Key.read(in), in.getLong()))));
@@ -241,6 +235,14 @@ final class WatchCodec {
 
     private static WireWriter writePosition(LogPosition position, WireWriter out) {
         return out.putLong(position.session()).putLong(position.logId()).putVar(position.offset());
+    }
+
+    private static ReadLog readReadLog(WireReader in) {
+        return new ReadLog((int) in.getVar(), SlotRange.read(in), readPosition(in), in.getEnum(Lag.values()));
+    }
+
+    private static FindSharedLogEnd readFindShared(WireReader in) {
+        return new FindSharedLogEnd((int) in.getVar(), SlotRange.read(in), readBuckets(in), readBuckets(in));
     }
 
     private static BitSet readBuckets(WireReader in) {

@@ -192,7 +192,7 @@ public final class BlockedCommand {
         }
     }
 
-    /** Lets the answer at the timeout be nil also if a shard was unavailable, for a client that would exit otherwise. */
+    /** Answers nil at the timeout also if a shard was unavailable, for a client that would exit otherwise. */
     public void hideOutage() {
         hidesOutage = true;
     }

@@ -4,14 +4,15 @@ import dev.kvorum.core.pubsub.BrokerMessage.Published;
 import dev.kvorum.core.pubsub.BrokerMessage.Setting;
 import dev.kvorum.core.pubsub.BrokerMessage.SparseLimit;
 import dev.kvorum.core.pubsub.Directory.Listeners;
-import dev.kvorum.core.redis.hyperloglog.HyperLogLogCommands;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.step.Machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -40,15 +41,13 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     private final List<BrokerEffect> effects = new ArrayList<>();
     private final Directory directory = new Directory();
     private final Announcements others = new Announcements(effects::add);
-    private final TreeMap<Integer, Setting> settings = new TreeMap<>();
-    private final TreeMap<Integer, SparseLimit> sparseLimits = new TreeMap<>();
+    private final BrokerSettings settings = new BrokerSettings();
     private final TreeMap<Integer, Long> behindUntilMs = new TreeMap<>();
     private final CausalOrder order;
     private long matchStepsLeft = MATCH_STEPS;
     private long lastReceivers;
     private boolean isEnabled;
     private boolean isOrdered;
-    private boolean hasEvents;
     private long retryAtMs = Long.MIN_VALUE;
 
     /**
@@ -82,15 +81,20 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
 
     /** Whether any bucket has keyspace notifications. */
     public boolean hasEvents() {
-        return hasEvents;
+        return settings.hasEvents();
     }
 
     public EventFlags flags(int bucket) {
-        return setting(bucket).flags();
+        return settings.flags(bucket);
     }
 
     public int maxSparseBytes(int bucket) {
-        return sparseLimit(bucket).bytes();
+        return settings.maxSparseBytes(bucket);
+    }
+
+    /** By bucket, the values that only brokers have. The caller may change the map. */
+    public SortedMap<Integer, SortedMap<RedisSetting, String>> unstoredSettings() {
+        return settings.unstored();
     }
 
     /** Whether the bucket publishes the event {@code expired}, and a client of any node may listen to it. */
@@ -121,11 +125,13 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
                 topics.forEach(topic -> leave(client, topic, served));
             case BrokerInput.StepBack(long client, var topics) ->
                 topics.forEach(topic -> change(topic, line -> line.own.addLast(client)));
+            case BrokerInput.BucketsChanged(var buckets) -> settings.onBuckets(buckets);
             case BrokerInput.Configure(int bucket, var flags, long wallMs) ->
-                adopt(new Setting(bucket, Math.max(wallMs, setting(bucket).version() + 1), flags));
+                adopt(new Setting(
+                        bucket, Math.max(wallMs, settings.setting(bucket).version() + 1), flags));
             case BrokerInput.LimitSparse(int bucket, int bytes, long wallMs) ->
                 adopt(new SparseLimit(
-                        bucket, Math.max(wallMs, sparseLimit(bucket).version() + 1), bytes));
+                        bucket, Math.max(wallMs, settings.sparseLimit(bucket).version() + 1), bytes));
             case BrokerInput.Sync(long client) ->
                 others.whenKnown(nowMs, () -> effects.add(new BrokerEffect.Synced(client)));
             case BrokerInput.Publish(Published message) -> publish(message, null);
@@ -337,28 +343,17 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
         return !line.own.isEmpty() && line.own.getFirst() == client;
     }
 
-    private Setting setting(int bucket) {
-        return settings.getOrDefault(bucket, new Setting(bucket, 0, EventFlags.NONE));
-    }
-
     /** Each node passes a new setting on, because the one that made it may die before it has told all. */
     private void adopt(Setting setting) {
-        if (setting.replaces(setting(setting.bucket()))) {
-            settings.put(setting.bucket(), setting);
-            hasEvents = settings.values().stream().anyMatch(each -> each.flags().bits() != 0);
+        if (settings.adopt(setting)) {
             others.tell(setting);
         }
     }
 
     private void adopt(SparseLimit limit) {
-        if (limit.replaces(sparseLimit(limit.bucket()))) {
-            sparseLimits.put(limit.bucket(), limit);
+        if (settings.adopt(limit)) {
             others.tell(limit);
         }
-    }
-
-    private SparseLimit sparseLimit(int bucket) {
-        return sparseLimits.getOrDefault(bucket, new SparseLimit(bucket, 0, HyperLogLogCommands.MAX_SPARSE_BYTES));
     }
 
     private void inform() {
@@ -368,8 +363,7 @@ public final class Broker implements Machine<BrokerInput, BrokerEffect> {
     }
 
     private List<BrokerMessage> state() {
-        List<BrokerMessage> state = new ArrayList<>(settings.values());
-        state.addAll(sparseLimits.values());
+        List<BrokerMessage> state = settings.toSpread();
         if (isOrdered) {
             state.add(order.progress());
         }

@@ -1,6 +1,7 @@
 package dev.kvorum.core.pubsub;
 
 import dev.kvorum.core.request.Notice;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,10 @@ public sealed interface BrokerInput {
     /** The client goes to the end of these lines. That wakes nobody, or clients that all fail would never rest. */
     record StepBack(long client, List<Topic> topics) implements BrokerInput {}
 
-    /** Sets a bucket's {@code notify-keyspace-events}, at this time of the cluster's clock. */
+    /** The buckets by number, as the authority has them. */
+    record BucketsChanged(List<BucketSettings> buckets) implements BrokerInput {}
+
+    /** Sets a bucket's {@code notify-keyspace-events} below feature level 23, at this time of the cluster's clock. */
     record Configure(int bucket, EventFlags flags, long wallMs) implements BrokerInput {}
 
     /** The same for its {@code hll-sparse-max-bytes}. */

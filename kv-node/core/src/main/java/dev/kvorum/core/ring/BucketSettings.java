@@ -27,7 +27,8 @@ public record BucketSettings(
         boolean sloppy,
         int database,
         BucketTraits traits,
-        boolean markedPrivate) {
+        boolean markedPrivate,
+        RedisConfig config) {
 
     public static final int NO_DATABASE = -1;
 
@@ -47,6 +48,9 @@ public record BucketSettings(
 
     /** Begins the mode field of a bucket that is marked as private. */
     private static final String PRIVATE = "private ";
+
+    /** Follows that, or begins the mode field, if a {@link RedisConfig} ends the binary form. */
+    private static final String CONFIGURED = "configured ";
 
     /** The names that the operator gives to the Redis buckets of KVUsers, in every release. */
     private static final Pattern OF_KVUSER = Pattern.compile("(user|sharded)-[a-z0-9-]+-[0-9a-f]{16}");
@@ -145,7 +149,7 @@ public record BucketSettings(
         }
     }
 
-    /** A bucket without the mark. */
+    /** A bucket without the mark, and without settings of Redis. */
     public BucketSettings(
             String name,
             Mode mode,
@@ -155,7 +159,7 @@ public record BucketSettings(
             boolean sloppy,
             int database,
             BucketTraits traits) {
-        this(name, mode, conflict, read, write, sloppy, database, traits, false);
+        this(name, mode, conflict, read, write, sloppy, database, traits, false, RedisConfig.NONE);
     }
 
     /** A bucket without a database number, and with the standard traits. */
@@ -186,15 +190,19 @@ public record BucketSettings(
 
     public BucketSettings withDatabase(int number) {
         Checks.requireRange("database of bucket " + name, number, 0, DATABASES - 1);
-        return new BucketSettings(name, mode, conflict, read, write, sloppy, number, traits, markedPrivate);
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, number, traits, markedPrivate, config);
     }
 
     public BucketSettings with(BucketTraits others) {
-        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, others, markedPrivate);
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, others, markedPrivate, config);
     }
 
     public BucketSettings asPrivate() {
-        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, traits, true);
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, traits, true, config);
+    }
+
+    public BucketSettings with(RedisConfig other) {
+        return new BucketSettings(name, mode, conflict, read, write, sloppy, database, traits, markedPrivate, other);
     }
 
     /**
@@ -207,7 +215,8 @@ public record BucketSettings(
 
     /** These settings for another bucket. It gets no database number, because no two buckets share one. */
     public BucketSettings copyNamed(String other) {
-        return new BucketSettings(other, mode, conflict, read, write, sloppy, NO_DATABASE, traits, markedPrivate);
+        return new BucketSettings(
+                other, mode, conflict, read, write, sloppy, NO_DATABASE, traits, markedPrivate, config);
     }
 
     /**
@@ -216,7 +225,16 @@ public record BucketSettings(
      */
     public BucketSettings deleted() {
         return new BucketSettings(
-                DELETED + name, mode, conflict, read, write, false, NO_DATABASE, BucketTraits.STANDARD, markedPrivate);
+                DELETED + name,
+                mode,
+                conflict,
+                read,
+                write,
+                false,
+                NO_DATABASE,
+                BucketTraits.STANDARD,
+                markedPrivate,
+                RedisConfig.NONE);
     }
 
     public boolean isDeleted() {
@@ -297,6 +315,9 @@ public record BucketSettings(
 
     /** The feature that a build must know to read the binary form; null if every build can. */
     public @Nullable Feature neededFeature() {
+        if (!config.isEmpty()) {
+            return Feature.STORED_CONFIG;
+        }
         if (markedPrivate) {
             return Feature.PRIVATE_BUCKETS;
         }
@@ -336,7 +357,9 @@ public record BucketSettings(
         String name = in.getText();
         String whole = in.getText();
         boolean isPrivate = whole.startsWith(PRIVATE);
-        String marked = isPrivate ? whole.substring(PRIVATE.length()) : whole;
+        String rest = isPrivate ? whole.substring(PRIVATE.length()) : whole;
+        boolean hasConfig = rest.startsWith(CONFIGURED);
+        String marked = hasConfig ? rest.substring(CONFIGURED.length()) : rest;
         boolean hasTraits = marked.endsWith(WITH_TRAITS);
         String field = hasTraits ? marked.substring(0, marked.length() - WITH_TRAITS.length()) : marked;
         boolean hasDatabase = field.endsWith(WITH_DATABASE);
@@ -350,12 +373,14 @@ public record BucketSettings(
                 Level.parse(in.getText()),
                 sloppy);
         BucketSettings numbered = hasDatabase ? settings.withDatabase(in.getByte()) : settings;
-        BucketSettings open = hasTraits ? numbered.with(BucketTraits.read(in)) : numbered;
+        BucketSettings plain = hasTraits ? numbered.with(BucketTraits.read(in)) : numbered;
+        BucketSettings open = hasConfig ? plain.with(RedisConfig.read(in)) : plain;
         return isPrivate ? open.asPrivate() : open;
     }
 
     public void write(WireWriter out) {
         String field = (markedPrivate ? PRIVATE : "")
+                + (config.isEmpty() ? "" : CONFIGURED)
                 + (sloppy ? SLOPPY_QUORUM : mode.toString())
                 + (hasDatabase() ? WITH_DATABASE : "");
         out.putText(name).putText(hasTraits() ? field + WITH_TRAITS : field).putText(conflict.toString());
@@ -365,6 +390,9 @@ public record BucketSettings(
         }
         if (hasTraits()) {
             traits.write(out);
+        }
+        if (!config.isEmpty()) {
+            config.write(out);
         }
     }
 

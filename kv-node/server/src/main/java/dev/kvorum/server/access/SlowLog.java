@@ -1,5 +1,7 @@
 package dev.kvorum.server.access;
 
+import dev.kvorum.core.ring.RedisConfig;
+import dev.kvorum.core.ring.RedisSetting;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,12 +32,22 @@ public final class SlowLog {
     public record Sent(String user, String address, String clientName, List<String> words) {}
 
     /**
-     * What a user has set.
+     * What is set for a bucket, or below feature level 23 for a user.
      *
      * @param slowUs from how many microseconds on a command is slow; negative for never
      */
     public record Limits(long slowUs, int entries) {
-        static final Limits STANDARD = new Limits(10_000, MAX_ENTRIES);
+        static final Limits STANDARD = new Limits(Long.parseLong(RedisSetting.SLOW_US.standard()), MAX_ENTRIES);
+
+        /** These limits, as far as the bucket has none. */
+        public Limits under(RedisConfig config) {
+            return new Limits(config.number(RedisSetting.SLOW_US, slowUs), (int)
+                    config.number(RedisSetting.SLOW_ENTRIES, entries));
+        }
+
+        public boolean isSlow(long tookNs) {
+            return slowUs >= 0 && tookNs / 1_000 >= slowUs;
+        }
     }
 
     private final LongSupplier clusterMs;
@@ -66,14 +78,14 @@ public final class SlowLog {
                 .reduce(Limits.STANDARD.slowUs, Math::min);
     }
 
-    /** Under load every command is slow, so only one in a millisecond is noted. */
-    public boolean takes(String user, long startNs, long endNs) {
-        long tookUs = (endNs - startNs) / 1_000;
-        if (tookUs < lowestUs || Math.abs(endNs - lastNs.get(speed(endNs - startNs))) < SPACING_NS) {
-            return false;
-        }
-        long slowUs = limits(user).slowUs;
-        return slowUs >= 0 && tookUs >= slowUs;
+    /**
+     * Whether some limit may make this command slow. Under load all are, so only one in a millisecond is noted.
+     *
+     * @param lowestOfBucketsUs the lowest limit that any bucket has
+     */
+    public boolean mayTake(long lowestOfBucketsUs, long startNs, long endNs) {
+        return (endNs - startNs) / 1_000 >= Math.min(lowestUs, lowestOfBucketsUs)
+                && Math.abs(endNs - lastNs.get(speed(endNs - startNs))) >= SPACING_NS;
     }
 
     /** A full log drops an entry of the user that has the most. */

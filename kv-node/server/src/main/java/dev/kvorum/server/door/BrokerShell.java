@@ -16,6 +16,7 @@ import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.server.memory.Allowance;
 import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.memory.Holding;
@@ -29,6 +30,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -88,6 +90,7 @@ public final class BrokerShell implements Audience {
     private final Holding undelivered;
     private final Map<Long, Client> clients = new HashMap<>();
     private final Map<Long, String> blockedUsers = new HashMap<>();
+    private @Nullable CurrentRing adopted;
     private volatile boolean isIdle = true;
     private volatile boolean hasEvents;
     private volatile VectorClock clock = VectorClock.EMPTY;
@@ -132,6 +135,10 @@ public final class BrokerShell implements Audience {
 
     private void take(BrokerInput input) {
         CurrentRing current = ring.get();
+        if (current != null && !current.equals(adopted)) {
+            adopted = current;
+            broker.step(Clock.nowMs(), new BrokerInput.BucketsChanged(current.buckets()), this::perform);
+        }
         if (!broker.isEnabled() && current != null && current.has(Feature.REDIS)) {
             broker.step(Clock.nowMs(), new BrokerInput.Enabled(), this::perform);
         }
@@ -296,6 +303,11 @@ public final class BrokerShell implements Audience {
     @Override
     public synchronized long patternSteps(int bucket) {
         return broker.directory().patternSteps(bucket);
+    }
+
+    /** By bucket, the values that clients have set below feature level 23, and that the authority lacks. */
+    public synchronized SortedMap<Integer, SortedMap<RedisSetting, String>> unstoredSettings() {
+        return broker.unstoredSettings();
     }
 
     @Override

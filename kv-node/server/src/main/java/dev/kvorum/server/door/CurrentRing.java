@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.change.Row;
@@ -38,6 +39,7 @@ public final class CurrentRing {
     private final Map<String, Bucket> byName = new HashMap<>();
     private final @Nullable Bucket[] byDatabase = new Bucket[BucketSettings.DATABASES];
     private final BitSet privateBuckets = new BitSet();
+    private final long lowestSlowUs;
     private final Bucket defaultBucket;
     private final Durability durability;
     private final boolean showsDefaultAsCluster;
@@ -162,6 +164,15 @@ public final class CurrentRing {
             throw new IllegalArgumentException("buckets is " + byName.keySet() + "; add the bucket \"default\"");
         }
         this.defaultBucket = found;
+        this.lowestSlowUs = buckets.stream()
+                .mapToLong(bucket -> bucket.config().number(RedisSetting.SLOW_US, -1))
+                .filter(us -> us >= 0)
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** The lowest {@code slowlog-log-slower-than} of any bucket. */
+    public long lowestSlowUs() {
+        return lowestSlowUs;
     }
 
     /** The authority's state, as far as this node has written it to disk. */

@@ -1,6 +1,7 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.node.NodeStanding;
 import dev.kvorum.core.node.outlier.Slowness;
@@ -9,11 +10,12 @@ import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.address.Addresses;
 import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
+import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Read-only access to the node's state for the doors. May be called from any thread, never blocks, and may return
+ * Access to the node's state for the doors. May be called from any thread, never blocks, and may return
  * slightly old values.
  */
 public interface NodeView {
@@ -85,6 +87,12 @@ public interface NodeView {
     CacheUsage cacheUsage(int bucket);
 
     BucketSizes bucketSizes();
+
+    /** Submits a client's command to the authority. The future completes within some seconds, on any thread. */
+    Future<AuthorityControl.Decision> decide(Command command);
+
+    /** Whether {@link #founded} has the buckets as they were at this index of the authority's log, or later. */
+    boolean usesBucketsOf(long index);
 
     /** Pub/sub, and the lines of blocked clients. */
     BrokerShell broker();

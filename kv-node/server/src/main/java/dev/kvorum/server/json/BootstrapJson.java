@@ -15,9 +15,13 @@ import dev.kvorum.core.ring.EvictionPolicy;
 import dev.kvorum.core.ring.Level;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.Ports;
+import dev.kvorum.core.ring.RedisConfig;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.ring.RingNode;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -143,9 +147,20 @@ public final class BootstrapJson {
                         isImplied.test("read") ? Level.QUORUM : fields.parsed("read", Level::parse),
                         isImplied.test("write") ? Level.QUORUM : fields.parsed("write", Level::parse),
                         !isImplied.test("sloppy") && fields.bool("sloppy"))
-                .with(traits(fields, isRedis ? BucketTraits.REDIS : BucketTraits.STANDARD));
+                .with(traits(fields, isRedis ? BucketTraits.REDIS : BucketTraits.STANDARD))
+                .with(new RedisConfig(settings(fields, "config"), settings(fields, "configSet")));
         BucketSettings open = fields.has("database") ? bucket.withDatabase(fields.integer("database")) : bucket;
         return fields.has("private") && fields.bool("private") ? open.asPrivate() : open;
+    }
+
+    private static SortedMap<RedisSetting, String> settings(JsonFields fields, String name) {
+        SortedMap<RedisSetting, String> values = new TreeMap<>();
+        if (fields.has(name)) {
+            fields.object(name)
+                    .scalars()
+                    .forEach((word, value) -> values.compute(RedisSetting.parse(word), (_, _) -> value));
+        }
+        return values;
     }
 
     private static BucketTraits traits(JsonFields fields, BucketTraits defaults) {

@@ -5,10 +5,12 @@ import dev.kvorum.core.ring.BucketTraits;
 import dev.kvorum.core.ring.CacheLimit;
 import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.RingNode;
 import dev.kvorum.core.ring.ShardEntry;
 import java.util.List;
+import java.util.SortedMap;
 
 /** The ring and the buckets as JSON. */
 public final class RingJson {
@@ -71,12 +73,28 @@ public final class RingJson {
                 json.field("database", bucket.database());
             }
             traits(bucket.traits(), json);
+            settings("config", bucket.config().declared(), json);
+            settings("configSet", bucket.config().set(), json);
             if (bucket.markedPrivate()) {
                 json.name("private").value(true);
             }
             json.endObject();
         }
         json.endArray();
+    }
+
+    private static void settings(String name, SortedMap<RedisSetting, String> values, JsonText json) {
+        if (!values.isEmpty()) {
+            json.name(name).beginObject();
+            values.forEach((setting, value) -> {
+                if (setting.isNumber()) {
+                    json.field(setting.word(), Long.parseLong(value));
+                } else {
+                    json.field(setting.word(), value);
+                }
+            });
+            json.endObject();
+        }
     }
 
     /** Leaves out the defaults, because older nodes refuse a bootstrap document with fields that they do not know. */

@@ -1,6 +1,7 @@
 package dev.kvorum.server.node;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationInput;
@@ -16,6 +17,7 @@ import dev.kvorum.core.node.lane.Lanes;
 import dev.kvorum.core.node.lane.LoopInput;
 import dev.kvorum.core.node.link.ScanMessage;
 import dev.kvorum.core.node.outlier.Slowness;
+import dev.kvorum.core.pubsub.BrokerInput;
 import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.NodeId;
@@ -36,6 +38,8 @@ import dev.kvorum.server.data.Cuts;
 import dev.kvorum.server.data.LaneMachines;
 import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.data.NodeLanes;
+import dev.kvorum.server.door.AuthorityControl;
+import dev.kvorum.server.door.AuthorityView;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.BucketSizes;
 import dev.kvorum.server.door.ClusterControl;
@@ -288,7 +292,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
 
     @Override
     public void join(SharedGreetings greetings, CurrentRing first) {
-        founded = first.with(config.doors().now().durability());
+        use(first);
         if (machine.isFenced()) {
             return;
         }
@@ -336,7 +340,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public void adopt(CurrentRing next) {
         background.onAdopted(vertx, next.state());
-        founded = next.with(config.doors().now().durability());
+        use(next);
         for (Loop loop : loops) {
             loop.context().runOnContext(here -> loop.adopt(next));
         }
@@ -409,6 +413,26 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
     @Override
     public void onLogged(LogNews news) {
         changeLog.onNews(news);
+    }
+
+    /** The broker takes the buckets' settings at its next step, and no write must come before that. */
+    private void use(CurrentRing ring) {
+        founded = ring.with(config.doors().now().durability());
+        broker.step(new BrokerInput.Tick());
+    }
+
+    @Override
+    public Future<AuthorityControl.Decision> decide(Command command) {
+        return ownCluster.decide(0, command);
+    }
+
+    @Override
+    public boolean usesBucketsOf(long index) {
+        AuthorityView view = ownCluster.authority();
+        CurrentRing used = founded;
+        return view.applied() >= index
+                && used != null
+                && used.buckets().equals(view.state().buckets());
     }
 
     @Override

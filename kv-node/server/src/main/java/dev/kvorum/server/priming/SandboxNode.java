@@ -5,6 +5,7 @@ import dev.kvorum.core.access.PasswordHash;
 import dev.kvorum.core.access.Rights;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.eviction.CacheUsage;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.NodeStanding;
@@ -16,6 +17,7 @@ import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.keys.Policy;
 import dev.kvorum.server.access.AccessControl;
 import dev.kvorum.server.address.Addresses;
+import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.BrokerShell;
 import dev.kvorum.server.door.BucketSizes;
 import dev.kvorum.server.door.ClusterKeys;
@@ -32,6 +34,7 @@ import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
@@ -153,6 +156,16 @@ final class SandboxNode implements NodeView, Peers, BrokerShell.Sender {
     @Override
     public BucketSizes bucketSizes() {
         return BucketSizes.UNKNOWN;
+    }
+
+    @Override
+    public Future<AuthorityControl.Decision> decide(Command command) {
+        return Future.failedFuture("the sandbox has no authority");
+    }
+
+    @Override
+    public boolean usesBucketsOf(long index) {
+        return true;
     }
 
     @Override

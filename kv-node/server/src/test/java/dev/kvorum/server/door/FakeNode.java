@@ -1,6 +1,9 @@
 package dev.kvorum.server.door;
 
 import dev.kvorum.core.access.Users;
+import dev.kvorum.core.authority.command.Command;
+import dev.kvorum.core.authority.command.CommandId;
+import dev.kvorum.core.authority.command.Submission;
 import dev.kvorum.core.authority.command.VolumeStart;
 import dev.kvorum.core.authority.rules.Rules;
 import dev.kvorum.core.authority.state.AuthorityState;
@@ -28,6 +31,7 @@ import dev.kvorum.server.scratch.ScratchFiles;
 import dev.kvorum.server.script.NodeScripts;
 import dev.kvorum.server.thread.Clock;
 import io.vertx.core.Context;
+import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +44,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A fake node in a cluster of three, with 16 shards whose homes are assigned round-robin. Tests can set its state. */
 public final class FakeNode implements NodeView {
+
+    private long decided;
 
     private final Addresses addresses = new Addresses();
 
@@ -256,6 +262,21 @@ public final class FakeNode implements NodeView {
     public void raiseFeatureLevel() {
         AuthorityState old = Objects.requireNonNull(founded).state();
         replace(old, new TreeMap<>(old.nodes()), Feature.KNOWN_LEVEL);
+    }
+
+    /** Only this node learns of it. */
+    @Override
+    public Future<AuthorityControl.Decision> decide(Command command) {
+        var entry = new Submission(new CommandId(1, ++decided), 0, 0, command);
+        Rules.Applied applied =
+                Rules.standard().apply(Objects.requireNonNull(founded).state(), decided, entry);
+        founded = new CurrentRing(applied.state(), ring);
+        return Future.succeededFuture(new AuthorityControl.Decision.Answered(decided, applied.answer()));
+    }
+
+    @Override
+    public boolean usesBucketsOf(long index) {
+        return true;
     }
 
     /** Replaces all buckets. One must be named "default". */

@@ -53,6 +53,7 @@ class UndoIT {
     @ValueSource(strings = {"single", "sharded"})
     void aFlushedRedisComesBackExactlyInANewBucket(String bucket) {
         fill(bucket);
+        assertThat(ask(bucket, "CONFIG SET notify-keyspace-events Ex")).containsExactly("+OK");
         List<String> before = content(bucket);
         String backup = backUp();
         ask(bucket, "FLUSHALL;FUNCTION FLUSH;SET counter 1");
@@ -66,8 +67,8 @@ class UndoIT {
         JsonObject settings = settings(bucket).put("name", copy);
         settings.remove("database");
         assertThat(settings(copy)).isEqualTo(settings);
+        assertThat(ask(copy, "CONFIG GET notify-*").getFirst()).endsWith("xE");
 
-        // A node that repeats a range meets the keys of its first attempt.
         assertThat(restore(backup, bucket, "'into':'" + copy + "'").getString("note"))
                 .isEqualTo("32 keys exist already, with the same values");
         ask(copy, "LSET list 1500 element-XXXX;SETRANGE string 2000000 MIDDLE;SELECT 15;SET hash other");

@@ -12,6 +12,7 @@ import dev.kvorum.operator.observe.Observed;
 import dev.kvorum.operator.plan.step.ConditionType;
 import dev.kvorum.operator.plan.step.Finding;
 import dev.kvorum.operator.plan.step.Reason;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -52,6 +53,7 @@ public final class Buckets {
         SETTINGS.put("scripts", bucket -> Boolean.TRUE.equals(bucket.scripts()));
         SETTINGS.put("maxBytes", bucket -> bucket.maxBytes() == null ? "none" : bucket.maxBytes());
         SETTINGS.put("evictionPolicy", bucket -> Objects.requireNonNullElse(bucket.evictionPolicy(), "none"));
+        SETTINGS.put("config", bucket -> bucket.config() == null ? "none" : Serialization.asJson(bucket.config()));
     }
 
     private Buckets() {}

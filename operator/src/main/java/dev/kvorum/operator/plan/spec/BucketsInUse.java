@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.kvorum.operator.node.BootstrapDocument;
 import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import dev.kvorum.operator.observe.Observed;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -68,6 +69,9 @@ final class BucketsInUse {
         entry.put("database", bucket.database());
         if (bucket.maxBytes() != null) {
             entry.put("maxBytes", bucket.maxBytes().toString()).put("evictionPolicy", bucket.evictionPolicy());
+        }
+        if (bucket.config() != null) {
+            entry.set("config", Serialization.unmarshal(Serialization.asJson(bucket.config()), ObjectNode.class));
         }
         return entry.removeNulls();
     }

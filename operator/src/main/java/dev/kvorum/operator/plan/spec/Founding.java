@@ -2,6 +2,7 @@ package dev.kvorum.operator.plan.spec;
 
 import dev.kvorum.crds.spec.Bucket;
 import dev.kvorum.crds.spec.KVClusterSpec;
+import dev.kvorum.crds.spec.RedisConfig;
 import dev.kvorum.crds.spec.Zone;
 import dev.kvorum.operator.desired.ClusterRef;
 import dev.kvorum.operator.desired.Doors;
@@ -115,9 +116,9 @@ public final class Founding {
             return plain.with(Stream.concat(asked.stream(), unlisted).toList());
         }
         Stream<BootstrapDocument.Bucket> asked = buckets(spec, stored).stream()
-                .map(bucket -> bucket.withDatabase(named(stored, bucket.name())
-                        .map(BootstrapDocument.Bucket::database)
-                        .orElse(null)));
+                .map(bucket -> named(stored, bucket.name())
+                        .map(former -> bucket.continuing(former).withDatabase(former.database()))
+                        .orElseGet(bucket::withoutDatabase));
         return plain.with(Stream.concat(asked, unlisted).toList());
     }
 
@@ -205,7 +206,9 @@ public final class Founding {
                 maxBytes == null ? null : word(policy).replace('_', '-'),
                 unless(false, bucket.redis()),
                 unless(false, bucket.crossSlot()),
-                bucket.pipelineOrder() == Bucket.PipelineOrder.KEY ? "key" : null);
+                bucket.pipelineOrder() == Bucket.PipelineOrder.KEY ? "key" : null,
+                unless(RedisConfig.NONE, bucket.config()),
+                null);
     }
 
     private static <T> @Nullable T unless(T standard, @Nullable T value) {

@@ -7,6 +7,7 @@ import static dev.kvorum.operator.plan.step.ConditionType.UPDATE_AVAILABLE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kvorum.crds.KVUser;
+import dev.kvorum.crds.spec.RedisConfig;
 import dev.kvorum.crds.status.Condition;
 import dev.kvorum.crds.user.KVUserStatus;
 import dev.kvorum.operator.fake.Ground;
@@ -14,6 +15,7 @@ import dev.kvorum.operator.node.BootstrapDocument.Bucket;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Secret;
+import io.fabric8.kubernetes.client.utils.Serialization;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -148,6 +150,23 @@ class DefaultsTest {
                 .contains("lww quorum", "siblings all");
         assertThat(firstUser().getSpec().defaultBucket()).isEqualTo("redis");
         ground.assertCondition(SECURE, "Closed", "TLS");
+    }
+
+    @Test
+    void aRestoredClusterKeepsWhatClientsHadSetUnlessItsSpecDeclaresThatDifferently() {
+        String listed = "buckets: [{name: default, config: {slowlog-max-len: 3, notify-keyspace-events: Eg}}]\n";
+        ground = Ground.withDefaults(Ground.THREE + listed + RESTORE);
+        ground.nodes.loads.latest = "20270105T080000Z-0001";
+        String stored = """
+                {name: default, mode: quorum, conflict: siblings, read: quorum, write: quorum,
+                 config: {notify-keyspace-events: Eg}, configSet: {notify-keyspace-events: xE, slowlog-max-len: 9}}""";
+        ground.nodes.loads.stored = List.of(Serialization.unmarshal("---\n" + stored, Bucket.class));
+        ground.runUntilIdle().nodes.loads.finish(1, 1, 1);
+        ground.runUntilIdle();
+
+        assertThat(ground.nodes.authority().buckets())
+                .extracting(Bucket::configSet)
+                .containsExactly(new RedisConfig("xE", null, null, null, null));
     }
 
     @ParameterizedTest

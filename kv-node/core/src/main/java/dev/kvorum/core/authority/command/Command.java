@@ -8,9 +8,12 @@ import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Checks;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RedisConfig;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.ring.change.RingTarget;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,7 @@ public sealed interface Command {
             case OpenSession ignored -> true;
             case DeclareBucket ignored -> true;
             case AlterBucket ignored -> true;
+            case Configure ignored -> true;
             case DeleteBucket ignored -> true;
             case SetSetting ignored -> true;
             case RaiseFeatureLevel ignored -> true;
@@ -63,6 +67,9 @@ public sealed interface Command {
         }
         if (this instanceof AlterBucket(BucketSettings altered)) {
             return altered.neededFeature();
+        }
+        if (this instanceof Configure) {
+            return Feature.STORED_CONFIG;
         }
         if (this instanceof DeleteBucket) {
             return Feature.BUCKET_DELETION;
@@ -179,6 +186,17 @@ public sealed interface Command {
 
     /** Changes the settings of an existing bucket, such as its read and write quorums. */
     record AlterBucket(BucketSettings settings) implements Command {}
+
+    /**
+     * Stores what a client has chosen with {@code CONFIG SET} for the bucket of this number. Needs feature level 23.
+     *
+     * @param isFromMemory whether the client did so below that level. Then it replaces no stored value
+     */
+    record Configure(int bucket, SortedMap<RedisSetting, String> values, boolean isFromMemory) implements Command {
+        public Configure {
+            values = RedisConfig.checked(values);
+        }
+    }
 
     /** Deletes the bucket with this id, and all its keys, unless it is deleted already. Needs feature level 12. */
     record DeleteBucket(String id) implements Command {}

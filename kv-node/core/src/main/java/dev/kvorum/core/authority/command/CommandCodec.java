@@ -27,6 +27,7 @@ import dev.kvorum.core.backup.log.LogChange;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.RedisConfig;
 import dev.kvorum.core.ring.change.RingTarget;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.core.wire.WireReader;
@@ -63,6 +64,7 @@ final class CommandCodec {
     private static final int NOTE_SILENT = 24;
     private static final int REPORTS = 25;
     private static final int CHANGE_THE_LOG = 26;
+    private static final int CONFIGURE = 27;
 
     private static final int NO_PROOF = 0;
     private static final int COUNTER = 1;
@@ -86,6 +88,7 @@ final class CommandCodec {
             case OpenSession(String operator) -> out.putByte(OPEN_SESSION).putText(operator);
             case DeclareBucket(BucketSettings settings) -> settings.write(out.putByte(DECLARE_BUCKET));
             case AlterBucket(BucketSettings settings) -> settings.write(out.putByte(ALTER_BUCKET));
+            case Command.Configure change -> write(change, out);
             case DeleteBucket(String id) -> out.putByte(DELETE_BUCKET).putText(id);
             case SetSetting set -> write(set, out);
             case RaiseFeatureLevel raise -> write(raise, out);
@@ -106,6 +109,11 @@ final class CommandCodec {
 
     private static void write(Command.Reports gathered, WireWriter out) {
         out.putByte(REPORTS).putList(gathered.reports(), report -> write(report, out));
+    }
+
+    private static void write(Command.Configure change, WireWriter out) {
+        RedisConfig.writeValues(change.values(), out.putByte(CONFIGURE).putVar(change.bucket()));
+        out.putByte(change.isFromMemory() ? 1 : 0);
     }
 
     private static void write(RaiseFeatureLevel raise, WireWriter out) {
@@ -156,6 +164,8 @@ final class CommandCodec {
         return switch (kind) {
             case CHANGE_JOBS -> new Command.ChangeJobs(JobChange.read(in));
             case CHANGE_THE_LOG -> new Command.ChangeTheLog(LogChange.read(in));
+            case CONFIGURE ->
+                new Command.Configure(Texts.smallNumber(in), RedisConfig.readValues(in), in.getByte() == 1);
             default -> read(kind, in);
         };
     }

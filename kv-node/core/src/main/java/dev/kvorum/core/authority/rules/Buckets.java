@@ -1,5 +1,6 @@
 package dev.kvorum.core.authority.rules;
 
+import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandResult;
 import dev.kvorum.core.authority.command.CommandResult.Refused;
 import dev.kvorum.core.authority.command.RefusalCode;
@@ -15,6 +16,8 @@ import dev.kvorum.core.ring.CrossSlot;
 import dev.kvorum.core.ring.Feature;
 import java.util.Collections;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +40,7 @@ final class Buckets {
     CommandResult declare(StateDraft draft, BucketSettings settings) {
         int known = find(draft, settings.name());
         if (known >= 0) {
-            return draft.buckets.get(known).equals(withMarkOf(draft.buckets.get(known), settings))
+            return draft.buckets.get(known).equals(replacing(draft.buckets.get(known), settings))
                     ? draft.done()
                     : refuse(
                             RefusalCode.BUCKET_EXISTS,
@@ -84,13 +87,27 @@ final class Buckets {
         }
         String fixed = fixedTrait(before, settings);
         return fixed == null
-                ? keep(draft, known, withMarkOf(before, settings))
+                ? keep(draft, known, replacing(before, settings))
                 : refuse(RefusalCode.BUCKET_FIXED, fixed);
     }
 
-    /** The operator's commands name no mark, and must not open a bucket. */
-    private static BucketSettings withMarkOf(BucketSettings present, BucketSettings asked) {
-        return present.markedPrivate() ? asked.asPrivate() : asked;
+    /** The operator's commands must neither open a bucket, nor undo what clients have set. */
+    private static BucketSettings replacing(BucketSettings present, BucketSettings asked) {
+        BucketSettings next =
+                asked.with(present.config().declaring(asked.config().declared()));
+        return present.markedPrivate() ? next.asPrivate() : next;
+    }
+
+    CommandResult configure(StateDraft draft, Command.Configure change) {
+        if (change.bucket() >= draft.buckets.size()
+                || draft.buckets.get(change.bucket()).isDeleted()) {
+            return refuse(RefusalCode.BUCKET_UNKNOWN, "the bucket was deleted");
+        }
+        BucketSettings before = draft.buckets.get(change.bucket());
+        var values = new TreeMap<>(change.values());
+        values.keySet()
+                .removeIf(setting -> change.isFromMemory() && before.config().get(setting) != null);
+        return keep(draft, change.bucket(), before.with(before.config().setting(values)));
     }
 
     /** Called before the feature level rises, from which on only a mark or the name makes a bucket private. */
@@ -246,6 +263,9 @@ final class Buckets {
                         ? ", maxPairBytes " + bucket.maxPairBytes()
                         : "")
                 + (bucket.scripts() ? ", scripts" : "")
+                + bucket.config().declared().entrySet().stream()
+                        .map(each -> ", " + each.getKey().word() + " \"" + each.getValue() + '"')
+                        .collect(Collectors.joining())
                 + (limit == null ? "" : ", maxBytes " + limit.maxBytes() + ", evictionPolicy " + limit.policy());
     }
 

@@ -184,6 +184,7 @@ public final class Rules {
             case OpenSession(String operator) -> open(draft, operator);
             case DeclareBucket(BucketSettings settings) -> buckets.declare(draft, settings);
             case AlterBucket(BucketSettings settings) -> buckets.alter(draft, settings);
+            case Command.Configure change -> buckets.configure(draft, change);
             case DeleteBucket(String id) -> buckets.delete(draft, id);
             case PutUser put -> Accounts.put(draft, put);
             case DeleteUser(String name) -> Accounts.delete(draft, name);

@@ -179,7 +179,7 @@ public final class ClientCache {
 
     /**
      * Takes a batch of what was due at this mark. The client must get it behind the replies to all reads that the
-     * tracker has heard of. To be spared its own writes, it should first await the replies that it was owed at the mark.
+     * tracker has heard of. To be spared its own writes, it should first await the replies owed at the mark.
      */
     public Invalidations take(long mark) {
         boolean isAll = isAllDue;

@@ -25,7 +25,7 @@ final class KeyTable<C> {
     private static final int ENTRY_BYTES = 296;
     private static final long NEVER = Long.MAX_VALUE;
 
-    /** A gap concerns one shard, and must not take as long as all keys. So entries are also listed by groups of slots. */
+    /** A gap concerns one shard, and must not take as long as all keys. So entries are also grouped by slots. */
     private static final int GROUP_SLOTS = 64;
 
     /** The entries of one key form a list, and so do those of one group. */

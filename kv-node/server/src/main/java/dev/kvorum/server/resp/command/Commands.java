@@ -70,7 +70,7 @@ public final class Commands implements Interpreter {
         all.addAll(ofTools(tools));
         all.addAll(ofServer(
                 server,
-                new Settings(node, channels, tools.statistics, tools.tracking),
+                new Settings(node, channels, tools.statistics, tools.tracking, tools.config),
                 new ClusterCommands(node, hosts, keyspace)));
         all.add(ofSentinel(new SentinelCommands(keys)));
         all.addAll(ofKeyspace(keys, keyspace));

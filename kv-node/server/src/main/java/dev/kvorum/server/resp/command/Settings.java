@@ -1,7 +1,11 @@
 package dev.kvorum.server.resp.command;
 
+import dev.kvorum.core.pubsub.EventFlags;
 import dev.kvorum.core.redis.Glob;
 import dev.kvorum.core.ring.BucketTraits;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.RedisConfig;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.server.access.SlowLog;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -10,6 +14,7 @@ import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
 import dev.kvorum.server.resp.connection.RespConnection;
 import dev.kvorum.server.resp.pubsub.ChannelCommands;
+import dev.kvorum.server.resp.tools.ConfigChanges;
 import dev.kvorum.server.resp.tools.stats.ServerReport;
 import dev.kvorum.server.resp.tools.stats.Statistics;
 import dev.kvorum.server.resp.tools.tracking.TrackingCommands;
@@ -18,11 +23,18 @@ import dev.kvorum.server.resp.wire.Reply;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** {@code CONFIG}: the node's settings under the names that Redis clients ask for. */
-record Settings(NodeView node, ChannelCommands channels, Statistics statistics, TrackingCommands tracking) {
+record Settings(
+        NodeView node,
+        ChannelCommands channels,
+        Statistics statistics,
+        TrackingCommands tracking,
+        ConfigChanges changes) {
 
     static final Needs CONFIG = Needs.of(Need.LOGIN).with(Need.LOGIN, "get", "set", "resetstat");
 
@@ -39,12 +51,6 @@ record Settings(NodeView node, ChannelCommands channels, Statistics statistics, 
             "zset-max-listpack-entries",
             "zset-max-listpack-value");
 
-    private static final String SLOWER_THAN = "slowlog-log-slower-than";
-    private static final String MAX_LEN = "slowlog-max-len";
-
-    private static final List<String> CHANGEABLE =
-            List.of(ChannelCommands.EVENTS_SETTING, ChannelCommands.SPARSE_SETTING);
-
     void config(RespConnection connection, Arguments arguments) {
         String subcommand = arguments.word(1);
         int count = arguments.count();
@@ -55,10 +61,6 @@ record Settings(NodeView node, ChannelCommands channels, Statistics statistics, 
             connection.session().reply(get(connection, arguments));
         } else if (!subcommand.equals("set") || count < 3 || count % 2 != 0) {
             throw CONFIG.refusal(arguments);
-        } else if (arguments.word(2).equals(TrackingCommands.MAX_KEYS_SETTING)) {
-            tracking.limit(connection, arguments);
-        } else if (CHANGEABLE.contains(arguments.word(2))) {
-            channels.configure(connection, arguments);
         } else {
             set(connection, arguments);
         }
@@ -86,39 +88,65 @@ record Settings(NodeView node, ChannelCommands channels, Statistics statistics, 
         return Reply.map(List.copyOf(matching.keySet()), List.copyOf(matching.values()));
     }
 
-    /** Apart from the limits of the slow log, it succeeds only where the node already does what is asked. */
     private void set(RespConnection connection, Arguments arguments) {
-        Map<String, String> all = settings(connection);
-        Map<String, Long> limits = new LinkedHashMap<>();
+        Map<String, String> present = settings(connection);
+        SortedMap<RedisSetting, String> values = changeable(arguments, present);
+        CurrentRing founded = node.founded();
+        if (values.entrySet().stream()
+                .allMatch(
+                        each -> each.getValue().equals(present.get(each.getKey().word())))) {
+            connection.session().reply(Reply.OK);
+        } else if (founded != null && founded.has(Feature.STORED_CONFIG)) {
+            int bucket = channels.configurable(connection, arguments).number();
+            requireNoTransaction(connection, "SET");
+            changes.set(connection, bucket, values);
+        } else {
+            setInMemory(connection, arguments, values);
+        }
+    }
+
+    /** Any other setting is accepted only where the node already does what is asked. */
+    private static SortedMap<RedisSetting, String> changeable(Arguments arguments, Map<String, String> present) {
+        SortedMap<RedisSetting, String> values = new TreeMap<>();
         for (int i = 2; i < arguments.count(); i += 2) {
-            String present = all.get(arguments.word(i));
-            if (present == null && !ENCODING.matcher(arguments.word(i)).matches()) {
+            RedisSetting setting = RedisSetting.named(arguments.word(i));
+            String fixed = present.get(arguments.word(i));
+            if (setting != null && values.put(setting, value(setting, arguments, i)) != null) {
+                throw failure(arguments, i, "duplicate parameter");
+            } else if (setting == null
+                    && fixed == null
+                    && !ENCODING.matcher(arguments.word(i)).matches()) {
                 throw new Refusal("ERR Unknown option or number of arguments for CONFIG SET - " + arguments.shown(i));
-            }
-            if (arguments.word(i).equals(SLOWER_THAN) || arguments.word(i).equals(MAX_LEN)) {
-                limits.put(arguments.word(i), limit(arguments, i));
-            } else if (present != null && !present.equals(arguments.word(i + 1))) {
+            } else if (setting == null && fixed != null && !fixed.equals(arguments.word(i + 1))) {
                 throw failure(arguments, i, "can't set immutable config");
             }
         }
-        if (limits.entrySet().stream().allMatch(it -> it.getValue().toString().equals(all.get(it.getKey())))) {
-            connection.session().reply(Reply.OK);
-            return;
-        }
-        requireNoTransaction(connection, "SET of the slow log");
-        statistics.limitSlowLog(
-                connection,
-                former -> new SlowLog.Limits(
-                        limits.getOrDefault(SLOWER_THAN, former.slowUs()),
-                        limits.getOrDefault(MAX_LEN, (long) former.entries()).intValue()));
+        return values;
     }
 
-    private static long limit(Arguments arguments, int name) {
-        long value = arguments.number(name + 1);
-        if (arguments.word(name).equals(MAX_LEN) && (value < 0 || value > SlowLog.MAX_ENTRIES)) {
-            throw failure(arguments, name, "argument must be between 0 and " + SlowLog.MAX_ENTRIES + " inclusive");
+    /** As {@code CONFIG GET} will show it. */
+    private static String value(RedisSetting setting, Arguments arguments, int name) {
+        String given = arguments.text(name + 1);
+        EventFlags flags = setting == RedisSetting.EVENTS ? EventFlags.parse(given) : null;
+        String value = flags == null ? given : flags.text();
+        String flaw = setting.flawOf(value);
+        if (flaw != null) {
+            throw failure(arguments, name, flaw);
         }
         return value;
+    }
+
+    /** Below feature level 23, each of the three kinds has its own way to the other nodes. */
+    private void setInMemory(RespConnection connection, Arguments arguments, SortedMap<RedisSetting, String> values) {
+        RedisSetting first = values.firstKey();
+        if (first == RedisSetting.TRACKED_KEYS) {
+            tracking.limit(connection, arguments);
+        } else if (first == RedisSetting.EVENTS || first == RedisSetting.SPARSE_BYTES) {
+            channels.configure(connection, arguments);
+        } else {
+            requireNoTransaction(connection, "SET of the slow log");
+            statistics.limitSlowLog(connection, former -> former.under(RedisConfig.NONE.setting(values)));
+        }
     }
 
     private static Refusal failure(Arguments arguments, int name, String why) {
@@ -143,7 +171,7 @@ record Settings(NodeView node, ChannelCommands channels, Statistics statistics, 
         settings.put("databases", Integer.toString(databases(connection)));
         if (bucket != null) {
             settings.put(
-                    ChannelCommands.SPARSE_SETTING,
+                    RedisSetting.SPARSE_BYTES.word(),
                     Integer.toString(node.broker().maxSparseBytes(bucket.number())));
         }
         settings.put("latency-monitor-threshold", "0");
@@ -151,7 +179,7 @@ record Settings(NodeView node, ChannelCommands channels, Statistics statistics, 
         settings.put("maxmemory", Long.toString(ServerReport.maxMemory(bucket)));
         settings.put("maxmemory-policy", ServerReport.maxMemoryPolicy(bucket));
         settings.put(
-                ChannelCommands.EVENTS_SETTING,
+                RedisSetting.EVENTS.word(),
                 bucket == null
                         ? ""
                         : node.broker()
@@ -160,15 +188,17 @@ record Settings(NodeView node, ChannelCommands channels, Statistics statistics, 
                 "proto-max-bulk-len",
                 Integer.toString(bucket == null ? BucketTraits.PAIR_STANDARD_BYTES : bucket.maxPairBytes()));
         settings.put("save", "");
-        SlowLog.Limits slow =
-                node.access().slowLog().limits(connection.admission().userName());
-        settings.put(SLOWER_THAN, Long.toString(slow.slowUs()));
-        settings.put(MAX_LEN, Integer.toString(slow.entries()));
+        SlowLog.Limits slow = node.access()
+                .slowLog()
+                .limits(connection.admission().userName())
+                .under(bucket == null ? RedisConfig.NONE : bucket.settings().config());
+        settings.put(RedisSetting.SLOW_US.word(), Long.toString(slow.slowUs()));
+        settings.put(RedisSetting.SLOW_ENTRIES.word(), Integer.toString(slow.entries()));
         settings.put(
                 "tcp-keepalive", Integer.toString(connection.loop().config().tcpKeepAliveSeconds()));
         settings.put("timeout", Integer.toString(connection.loop().config().idleTimeoutMs() / 1_000));
-        if (bucket != null && bucket.isLed()) {
-            settings.put(TrackingCommands.MAX_KEYS_SETTING, Long.toString(tracking.maxKeys(bucket.number())));
+        if (bucket != null) {
+            settings.put(RedisSetting.TRACKED_KEYS.word(), Long.toString(tracking.maxKeys(bucket.number())));
         }
         return settings;
     }

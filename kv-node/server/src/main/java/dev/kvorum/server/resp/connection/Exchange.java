@@ -6,7 +6,9 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.KeyUse;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.RedisConfig;
 import dev.kvorum.server.access.SlowLog;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.wire.Reply;
 import dev.kvorum.server.resp.wire.RespClient;
 import java.nio.charset.StandardCharsets;
@@ -77,11 +79,22 @@ final class Exchange {
     void noteIfSlow(@Nullable Key key) {
         SlowLog log = responder.shell.loop.node().access().slowLog();
         long endNs = responder.machine.pipeline().answeredNs();
-        if (log.takes(user, startNs, endNs)) {
+        CurrentRing founded = responder.shell.loop.node().founded();
+        if (founded != null
+                && log.mayTake(founded.lowestSlowUs(), startNs, endNs)
+                && log.limits(user).under(configOf(key, founded)).isSlow(endNs - startNs)) {
             List<String> words = key == null ? List.of(command) : List.of(command, shown(key));
             RespClient client = responder.shell.client;
             log.add(new SlowLog.Sent(user, client.address(), client.name(), words), startNs, endNs);
         }
+    }
+
+    private RedisConfig configOf(@Nullable Key key, CurrentRing founded) {
+        if (key != null) {
+            return founded.buckets().get(key.baseBucket()).config();
+        }
+        CurrentRing.Bucket bucket = responder.shell.choices.bucket(founded);
+        return bucket == null ? RedisConfig.NONE : bucket.settings().config();
     }
 
     private static String shown(Key key) {

@@ -13,6 +13,7 @@ import dev.kvorum.core.redis.Subscriptions;
 import dev.kvorum.core.redis.table.PubSubCommand;
 import dev.kvorum.core.redis.table.Specs;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
 import dev.kvorum.server.memory.Budget;
@@ -32,8 +33,8 @@ import java.util.stream.IntStream;
 
 /** The commands that subscribe, publish and count, and the setting of keyspace notifications. */
 public final class ChannelCommands {
-    public static final String EVENTS_SETTING = "notify-keyspace-events";
-    public static final String SPARSE_SETTING = "hll-sparse-max-bytes";
+    private static final String EVENTS_SETTING = RedisSetting.EVENTS.word();
+    private static final String SPARSE_SETTING = RedisSetting.SPARSE_BYTES.word();
 
     private static final Reply TOO_MANY_MESSAGES =
             Reply.error("BUSY overloaded too many messages wait to be matched against this bucket's patterns");
@@ -152,13 +153,18 @@ public final class ChannelCommands {
         connection.session().reply(Reply.of(command.run(arguments.words(connection))));
     }
 
-    /** Carries out {@code CONFIG SET} of a setting that the brokers spread. */
-    public void configure(RespConnection connection, Arguments arguments) {
+    /** The connection's bucket, if it may change that bucket's settings. */
+    public CurrentRing.Bucket configurable(RespConnection connection, Arguments arguments) {
         require(rights(connection).mayConfigure(), connection, arguments, "write all keys");
+        return buckets.apply(connection);
+    }
+
+    /** Carries out {@code CONFIG SET} of a setting that the brokers spread below feature level 23. */
+    public void configure(RespConnection connection, Arguments arguments) {
+        int bucket = configurable(connection, arguments).number();
         if (connection.session().isQueueing() || arguments.count() != 4) {
             throw new Refusal("ERR bad_request set " + arguments.word(2) + " alone, and outside a transaction");
         }
-        int bucket = buckets.apply(connection).number();
         BrokerInput change = arguments.word(2).equals(EVENTS_SETTING)
                 ? new BrokerInput.Configure(bucket, eventFlags(arguments), node.clusterMs())
                 : new BrokerInput.LimitSparse(bucket, sparseBytes(arguments), node.clusterMs());

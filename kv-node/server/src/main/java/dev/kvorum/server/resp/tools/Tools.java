@@ -23,6 +23,7 @@ public final class Tools {
     public final NodeView node;
     public final ClientCommands clients;
     public final TrackingCommands tracking;
+    public final ConfigChanges config;
     public final Statistics statistics;
     public final ReportCommands reports;
     public final SlowCommands slowCommands;
@@ -38,6 +39,7 @@ public final class Tools {
         Inquiries inquiries = new Inquiries(context, peers);
         this.node = node;
         this.tracking = new TrackingCommands(node, inquiries, acceptors);
+        this.config = new ConfigChanges(node, inquiries, tracking);
         this.clients = new ClientCommands(node, inquiries, acceptors, tracking);
         this.statistics = new Statistics(node, inquiries, new NodeFigures(node, loops, store));
         this.reports = new ReportCommands(node, inquiries, statistics);

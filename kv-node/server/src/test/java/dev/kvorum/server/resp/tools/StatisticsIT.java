@@ -74,11 +74,12 @@ class StatisticsIT extends FakeCluster {
     }
 
     @Test
-    void theSlowLogCoversTheClusterWithTheLimitsOfItsUser() {
+    void theSlowLogCoversTheClusterWithTheLimitsOfItsBucket() {
         users(FakeUsers.user("shop", "orders"));
         RawSocket asking = open(0, login("shop"), "CONFIG SET slowlog-log-slower-than 0 slowlog-max-len 1");
-        open(1, login("shop"), "GET first");
-        open(2, login("shop"), "GET second");
+        // These nodes share no authority.
+        open(1, login("shop"), "CONFIG SET slowlog-log-slower-than 0", "GET first");
+        open(2, login("shop"), "CONFIG SET slowlog-log-slower-than 0", "GET second");
         assertThat(ask(asking, "SLOWLOG LEN")).isEqualTo("1");
         assertThat(ask(asking, "SLOWLOG GET")).containsPattern(" get (first|second) ");
         assertThat(ask(open(1), "CONFIG GET slowlog-l*")).isEqualTo("slowlog-log-slower-than 10000");

@@ -16,7 +16,8 @@ public enum Topic {
     SNAPSHOT(12, 3_000, LateNode.ASKED_AGAIN),
     FIND_REDIRECT(32, 1_000, LateNode.ASKED_AGAIN),
     INVALIDATE(33, 1_000, LateNode.LEFT_OUT),
-    LIMIT_TRACKING(34, 1_000, LateNode.ASKED_AGAIN);
+    LIMIT_TRACKING(34, 1_000, LateNode.ASKED_AGAIN),
+    CONFIGURED(35, 2_000, LateNode.LEFT_OUT);
 
     /** What happens to a live node that has not answered in that time. */
     enum LateNode {

@@ -1,8 +1,10 @@
 package dev.kvorum.server.resp.tools.stats;
 
+import dev.kvorum.core.ring.RedisConfig;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import dev.kvorum.server.access.SlowLog;
+import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.resp.connection.Arguments;
 import dev.kvorum.server.resp.connection.Need;
 import dev.kvorum.server.resp.connection.Needs;
@@ -33,7 +35,7 @@ public final class SlowCommands {
         RESET
     }
 
-    private record Question(String user, Scope scope, Action action) {}
+    private record Question(String user, Scope scope, Action action, int maxEntries) {}
 
     private record Found(int count, List<SlowLog.Entry> newestFirst) {}
 
@@ -79,7 +81,13 @@ public final class SlowCommands {
     }
 
     private void ask(RespConnection connection, Action action, Function<Found, Reply> shape) {
-        var question = new Question(connection.admission().userName(), Scope.of(connection), action);
+        String user = connection.admission().userName();
+        CurrentRing founded = connection.choices().founded();
+        CurrentRing.Bucket bucket =
+                founded == null ? null : connection.choices().bucket(founded);
+        SlowLog.Limits limits = log.limits(user)
+                .under(bucket == null ? RedisConfig.NONE : bucket.settings().config());
+        var question = new Question(user, Scope.of(connection), action, limits.entries());
         inquiries.answer(connection, () -> rounds.next(question), shape);
     }
 
@@ -98,7 +106,7 @@ public final class SlowCommands {
                         all.addAll(answer.getList(1, in -> read(question.user, in)));
                     }
                     all.sort(Comparator.comparingLong(SlowLog.Entry::atMs).reversed());
-                    int kept = (int) Math.min(count, log.limits(question.user).entries());
+                    int kept = (int) Math.min(count, question.maxEntries);
                     return new Found(kept, all.stream().limit(kept).toList());
                 });
     }

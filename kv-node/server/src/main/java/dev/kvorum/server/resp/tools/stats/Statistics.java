@@ -56,7 +56,7 @@ public final class Statistics {
         }
     }
 
-    /** Changes the user's limits of the slow log on all nodes. Called on the connection's event loop. */
+    /** Changes the user's limits of the slow log below feature level 23. Called on the connection's event loop. */
     public void limitSlowLog(RespConnection connection, UnaryOperator<SlowLog.Limits> change) {
         if (node.identity() == null) {
             throw new Refusal("LOADING starting this node has not opened its store yet");

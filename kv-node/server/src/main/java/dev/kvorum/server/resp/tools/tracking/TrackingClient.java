@@ -348,7 +348,7 @@ final class TrackingClient implements Caching, ClientCache.Client {
         shell.later(() -> connection.tell(_ -> awaitReplies()));
     }
 
-    /** A client that reads slowly has a few batches in its queue, and the rest waits in the tracker, which bounds it. */
+    /** A client that reads slowly has a few batches in its queue, and the tracker bounds the rest. */
     private void awaitReplies() {
         if (!isClosed && cache.isDue() && waitsSinceMs == NOT_WAITING && isReady()) {
             waitsSinceMs = connection.loop().nowMs();

@@ -5,7 +5,10 @@ import static dev.kvorum.server.resp.tools.tracking.TrackingOptions.require;
 import dev.kvorum.core.access.Access;
 import dev.kvorum.core.access.User;
 import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.RedisConfig;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.door.NodeView;
@@ -25,15 +28,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The commands of client-side caching. A node has one. Called on the connection's event loop. */
 public final class TrackingCommands {
 
-    public static final String MAX_KEYS_SETTING = "tracking-table-max-keys";
-
-    private static final long DEFAULT_MAX_KEYS = 1_000_000;
+    private static final String MAX_KEYS_SETTING = RedisSetting.TRACKED_KEYS.word();
+    private static final long DEFAULT_MAX_KEYS = Long.parseLong(RedisSetting.TRACKED_KEYS.standard());
 
     private final NodeView node;
     private final Inquiries inquiries;
@@ -219,14 +222,27 @@ public final class TrackingCommands {
 
     /** 0 for no limit. */
     public long maxKeys(int bucket) {
-        return maxKeysByBucket.getOrDefault(bucket, DEFAULT_MAX_KEYS);
+        RedisConfig stored =
+                Objects.requireNonNull(node.founded()).buckets().get(bucket).config();
+        return stored.number(RedisSetting.TRACKED_KEYS, maxKeysByBucket.getOrDefault(bucket, DEFAULT_MAX_KEYS));
+    }
+
+    /** By bucket, the limits that clients have set below feature level 23, and that the authority lacks. */
+    public Map<Integer, Long> unstoredLimits(CurrentRing founded) {
+        List<BucketSettings> buckets = founded.buckets();
+        maxKeysByBucket
+                .keySet()
+                .removeIf(bucket ->
+                        bucket < buckets.size() && buckets.get(bucket).config().get(RedisSetting.TRACKED_KEYS) != null);
+        return Map.copyOf(maxKeysByBucket);
     }
 
     private long effectiveMaxKeys(int bucket) {
-        return maxKeys(bucket) == 0 ? Long.MAX_VALUE : maxKeys(bucket);
+        long keys = maxKeys(bucket);
+        return keys == 0 ? Long.MAX_VALUE : keys;
     }
 
-    /** Carries out {@code CONFIG SET} on all nodes that run. */
+    /** Carries out {@code CONFIG SET} below feature level 23, on all nodes that run. */
     public void limit(RespConnection connection, Arguments arguments) {
         require(
                 !connection.session().isQueueing() && arguments.count() == 4,
