@@ -437,11 +437,11 @@ class KvorumClientIT {
 
     private static List<String> asRedisClient(String... commands) throws IOException {
         try (var socket = new Socket(ThreeNodes.host(0), 6379)) {
-            socket.getOutputStream().write((String.join("\r\n", commands) + "\r\n").getBytes(UTF_8));
-            socket.shutdownOutput();
-            return new String(socket.getInputStream().readAllBytes(), UTF_8)
+            socket.getOutputStream().write((String.join("\r\n", commands) + "\r\nQUIT\r\n").getBytes(UTF_8));
+            List<String> lines = new String(socket.getInputStream().readAllBytes(), UTF_8)
                     .lines()
                     .toList();
+            return lines.subList(0, lines.size() - 1);
         }
     }
 

@@ -43,8 +43,9 @@ final class Redis {
     /** Sends inline commands after one that prepares the connection, and returns the lines of their replies. */
     static Stream<String> inline(String host, int port, String preparation, String... commands) {
         try (RawSocket socket = new RawSocket(host, port)) {
-            socket.send(preparation + "\r\n" + String.join("\r\n", commands) + "\r\n");
-            return socket.endSending().readAll().lines().skip(1);
+            socket.send(preparation + "\r\n" + String.join("\r\n", commands) + "\r\nQUIT\r\n");
+            List<String> lines = socket.readAll().lines().toList();
+            return lines.subList(1, lines.size() - 1).stream();
         }
     }
 

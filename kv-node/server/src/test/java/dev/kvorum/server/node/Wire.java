@@ -50,7 +50,7 @@ record Wire(String host) {
 
     /** Sends one RESP command, and returns the raw reply. */
     String resp(List<String> words) throws IOException {
-        return exchange(RESP_PORT, RespText.command(words));
+        return exchange(RESP_PORT, RespText.command(words) + "QUIT\r\n").replaceFirst("\\+OK\r\n\\z", "");
     }
 
     Answer http1(Request request) throws IOException {
@@ -118,9 +118,6 @@ record Wire(String host) {
     private String exchange(int port, String request) throws IOException {
         try (Socket socket = connected(port)) {
             socket.getOutputStream().write(bytes(request));
-            if (port == RESP_PORT) {
-                socket.shutdownOutput();
-            }
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
         }
     }
