@@ -10,7 +10,6 @@ import dev.kvorum.core.leader.journal.Leadership;
 import dev.kvorum.core.leader.journal.ShardJournal;
 import dev.kvorum.core.leader.program.LongRuns;
 import dev.kvorum.core.leader.transaction.Transactions;
-import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
@@ -44,6 +43,9 @@ final class Clears {
         }
     }
 
+    /** Like a forwarded write, a question may take a request's usual timeout to arrive. */
+    static final int MAX_AGE_MS = 2_000;
+
     private record Told(long time, long atMs) {}
 
     private final ArrayDeque<Told> told = new ArrayDeque<>(0);
@@ -63,7 +65,7 @@ final class Clears {
     }
 
     void onQuestion(Clear question, Consumer<Answer> door) {
-        while (!told.isEmpty() && here.nowMs() - told.getFirst().atMs >= LoopStalls.MIN_MS) {
+        while (!told.isEmpty() && here.nowMs() - told.getFirst().atMs >= MAX_AGE_MS) {
             told.removeFirst();
         }
         if (!journal.serves() || !mayClear(question)) {

@@ -268,11 +268,11 @@ public final class BlockedCommand {
 
     /** The next key to try once more after the timeout, or -1. */
     private int unseenKey() {
-        if (stopped != null || read != null || isOutOfTime || hidesOutage) {
+        if (stopped != null || read != null || isOutOfTime) {
             return -1;
         }
         return IntStream.range(0, topics.size())
-                .filter(key -> unreached.get(key) || seenMs[key] < deadlineMs - MAX_UNSEEN_MS)
+                .filter(key -> unreached.get(key) ? !hidesOutage : seenMs[key] < deadlineMs - MAX_UNSEEN_MS)
                 .findFirst()
                 .orElse(-1);
     }

@@ -23,7 +23,6 @@ import dev.kvorum.core.leader.journal.KeptJournal;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Levels;
-import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.request.Notice;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Step;
@@ -123,7 +122,7 @@ class ClearingTest {
     @Test
     void aQuestionThatHasWaitedInAStalledNodeMustBeAskedAgain() {
         Clear stale = question(0);
-        nodes.run(LoopStalls.MIN_MS);
+        nodes.run(Clears.MAX_AGE_MS);
         write(A);
 
         assertThat(await(ask(stale))).isInstanceOf(ClearSince.class);

@@ -207,14 +207,14 @@ public final class Outbox {
     }
 
     /**
-     * The loop may have stalled since a write was added, which cannot be taken out again. The frame is then dated back,
-     * so that the receiver refuses its requests as expired, and their lanes ask for the clients again (rule C7).
+     * A client may have left during a stall since its write was added, which cannot be taken out again. The frame is
+     * then dated back, so that the receiver refuses all its requests as expired (rule C7).
      */
     private long sentMs(List<Presence> clients) {
         long nowMs = Clock.nowMs();
         boolean areAllPresent = true;
         for (int at = 0; at < clients.size() && areAllPresent; at++) {
-            areAllPresent = clients.get(at).state(nowMs, stalls) == Presence.State.PRESENT;
+            areAllPresent = clients.get(at).state(nowMs, stalls) != Presence.State.GONE;
         }
         clients.clear();
         return areAllPresent ? nowMs : nowMs - EXPIRED_MS;

@@ -92,17 +92,23 @@ record Settings(
         Map<String, String> present = settings(connection);
         SortedMap<RedisSetting, String> values = changeable(arguments, present);
         CurrentRing founded = node.founded();
-        if (values.entrySet().stream()
-                .allMatch(
-                        each -> each.getValue().equals(present.get(each.getKey().word())))) {
+        boolean isStored = founded != null && founded.has(Feature.STORED_CONFIG);
+        if (values.entrySet().stream().allMatch(each -> isSet(each.getKey(), each.getValue(), present, isStored))) {
             connection.session().reply(Reply.OK);
-        } else if (founded != null && founded.has(Feature.STORED_CONFIG)) {
+        } else if (isStored) {
             int bucket = channels.configurable(connection, arguments).number();
             requireNoTransaction(connection, "SET");
             changes.set(connection, bucket, values);
         } else {
             setInMemory(connection, arguments, values);
         }
+    }
+
+    /** The slow log may have its value only in memory, from before the feature level rose. */
+    private static boolean isSet(RedisSetting setting, String value, Map<String, String> present, boolean isStored) {
+        boolean isOfSlowLog = setting == RedisSetting.SLOW_US || setting == RedisSetting.SLOW_ENTRIES;
+        return value.equals(present.get(setting.word()))
+                && (!isStored || !isOfSlowLog || value.equals(setting.standard()));
     }
 
     /** Any other setting is accepted only where the node already does what is asked. */
