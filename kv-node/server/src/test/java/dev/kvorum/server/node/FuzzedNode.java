@@ -89,7 +89,7 @@ final class FuzzedNode {
         wire.resp(List.of("SET", key, "1"));
         List<String> words = new ArrayList<>(List.of(name, key));
         words.addAll(more);
-        assertThat(wire.resp(words)).matches("(?s)[-+:$*%].*\r\n");
+        assertThat(wire.respAndEndSending(words)).matches("(?s)[-+:$*%].*\r\n");
         checkAndDelete(key, null);
         for (String other : more) {
             wire.resp(List.of("DEL", other));

@@ -53,6 +53,15 @@ record Wire(String host) {
         return exchange(RESP_PORT, RespText.command(words) + "QUIT\r\n").replaceFirst("\\+OK\r\n\\z", "");
     }
 
+    /** The same for a command that may block. A node that stalls meanwhile refuses it. */
+    String respAndEndSending(List<String> words) throws IOException {
+        try (Socket socket = connected(RESP_PORT)) {
+            socket.getOutputStream().write(bytes(RespText.command(words)));
+            socket.shutdownOutput();
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
+    }
+
     Answer http1(Request request) throws IOException {
         StringBuilder text = new StringBuilder(request.method() + " " + request.path() + " HTTP/1.1\r\nHost: x\r\n");
         request.headers().forEach(header -> text.append(header.getKey() + ": " + header.getValue() + "\r\n"));
