@@ -613,6 +613,13 @@ spec:
       annotations:
         summary: '{{ $labels.namespace }}/{{ $labels.pod }} is dropping messages because other nodes read them too slowly'
         runbook_url: https://runbooks.example.org/kvorum/KvorumMessagesDropped.md
+    - alert: KvorumClocksDiffer
+      expr: abs(kvorum_clock_offset_ms) >= 1000
+      for: 1m
+      labels: {severity: warning}
+      annotations:
+        summary: 'The clock of {{ $labels.namespace }}/{{ $labels.pod }} differs from that of its cluster'
+        runbook_url: https://runbooks.example.org/kvorum/KvorumClocksDiffer.md
     - alert: KvorumDnsFails
       expr: max by (namespace, cluster) (kvorum_dns_names_failing) > 0
       for: 2m

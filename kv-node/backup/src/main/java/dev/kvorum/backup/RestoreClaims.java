@@ -22,11 +22,12 @@ public final class RestoreClaims {
     }
 
     /**
-     * Throws {@link BackupFailure} if the claim belongs to another uid, or if it is doubtful and may do so.
+     * Throws {@link BackupFailure} if the claim belongs to another uid, or may do so.
      *
      * @param clusters the ancestors, and last the running cluster
+     * @param doubted those of which no record may be missing
      */
-    public void take(RestoreClaim claim, List<String> clusters, boolean isDoubtful) {
+    public void take(RestoreClaim claim, List<String> clusters, List<String> doubted) {
         List<String> uids = clusters.stream()
                 .flatMap(cluster -> namesIn(directory(cluster, claim)).stream())
                 .toList();
@@ -36,8 +37,7 @@ public final class RestoreClaims {
                     "nothing was restored, because the store has the record of a KVRestore of this name and spec;"
                             + " delete this one, or to restore again, create it under another name");
         }
-        List<String> ancestors = clusters.subList(0, clusters.size() - 1);
-        if (isDoubtful && uids.isEmpty() && !ancestors.stream().allMatch(this::hasAllRecords)) {
+        if (uids.isEmpty() && !doubted.stream().allMatch(this::hasAllRecords)) {
             throw new BackupFailure(
                     Code.RESTORE_REPEATED,
                     "nothing was restored, because the cluster was recovered within the last day, and the store does"

@@ -6,6 +6,7 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.ReplicationMessage.HandOver;
 import dev.kvorum.core.lane.log.LogNews;
+import dev.kvorum.core.lane.state.Clocks;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
@@ -438,8 +439,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     }
 
     @Override
-    public void onTime(long clusterMs, boolean hasMedian) {
-        clocks.onUsed(clusterMs, hasMedian);
+    public void onTime(Clocks ofLane, long nowMs) {
+        clocks.onUsed(ofLane, nowMs);
     }
 
     @Override

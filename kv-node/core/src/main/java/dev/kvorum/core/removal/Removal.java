@@ -56,7 +56,7 @@ public final class Removal {
         this.leading = leading;
         this.settling = settling;
         this.pages = new PageDeletion(here, leading);
-        this.steps = new Steps(here, objects, settling, fetching, leading, this::answer);
+        this.steps = new Steps(here, objects, settling, fetching, this::answer);
     }
 
     /**
@@ -295,7 +295,7 @@ public final class Removal {
 
     public void onMessage(NodeId from, Sweeping message) {
         switch (message) {
-            case SweepStep step -> steps.begin(from, step);
+            case SweepStep step -> steps.begin(from, step, leading.journalTime(step.shard()));
             case SweepDone done -> {
                 if (sweep != null && sweep.questionId == done.id()) {
                     sweep.onDone(from, done);

@@ -1,6 +1,5 @@
 package dev.kvorum.core.removal;
 
-import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationEffect.Event;
 import dev.kvorum.core.lane.ReplicationMessage;
@@ -61,26 +60,18 @@ public final class Steps {
     private final LocalObjects objects;
     private final Settling settling;
     private final Fetching fetching;
-    private final Leading leading;
     private final Answers answers;
     private final LongMap<Step> steps = new LongMap<>();
 
-    Steps(
-            LaneState here,
-            LocalObjects objects,
-            Settling settling,
-            Fetching fetching,
-            Leading leading,
-            Answers answers) {
+    Steps(LaneState here, LocalObjects objects, Settling settling, Fetching fetching, Answers answers) {
         this.here = here;
         this.objects = objects;
         this.settling = settling;
         this.fetching = fetching;
-        this.leading = leading;
         this.answers = answers;
     }
 
-    void begin(NodeId leader, SweepStep asked) {
+    void begin(NodeId leader, SweepStep asked, long journalTime) {
         steps.inOrder().stream()
                 .filter(former -> former.asked.shard() == asked.shard())
                 .forEach(former -> steps.remove(former.id));
@@ -89,17 +80,13 @@ public final class Steps {
             refuse(step, Refused.Reason.NOT_COMPLETE);
         } else if (here.disks.isExhausted()) {
             refuse(step, Refused.Reason.STORAGE_FULL);
-        } else if (!hasPassed(asked.shard(), asked.horizonMs())) {
+        } else if (!here.clocks.isSure()
+                || !here.horizons.hasPassed(asked.shard(), journalTime, here.wallMs(), asked.horizonMs())) {
             refuse(step, Refused.Reason.CLOCK_BEHIND);
         } else {
             steps.put(step.id, step);
             start(step, asked.shard());
         }
-    }
-
-    private boolean hasPassed(int shard, long horizonMs) {
-        return here.clocks.isSure()
-                && here.horizons.hasPassed(shard, leading.journalTime(shard), here.wallMs(), horizonMs);
     }
 
     private boolean mayGoOn(SweepStep asked) {

@@ -186,7 +186,7 @@ final class Sweep {
         awaited.addAll(here.entry(shard).replicas());
         for (NodeId replica : List.copyOf(awaited)) {
             if (replica.equals(here.self)) {
-                own.begin(here.self, step);
+                own.begin(here.self, step, leading.journalTime(shard));
             } else {
                 here.send(replica, step);
             }

@@ -75,8 +75,8 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 new JobInput.LogsListed(id, store.archive().logs(clusters));
             case JobEffect.CheckPoint(long id, var source) ->
                 new JobInput.Checked(id, store.archive().checked(source, errand));
-            case JobEffect.Claim(long id, var claim, var clusters, boolean isDoubtful) -> {
-                store.archive().claims().take(claim, clusters, isDoubtful);
+            case JobEffect.Claim(long id, var claim, var clusters, var doubted) -> {
+                store.archive().claims().take(claim, clusters, doubted);
                 yield new JobInput.Done(id);
             }
             case JobEffect.WriteManifest(long id, var heading, var buckets, var attempts, var restores) -> {

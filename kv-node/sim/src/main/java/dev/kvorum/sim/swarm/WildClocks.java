@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Makes clocks wrong by seconds, days and years, in both directions, from the start of a run or by jumps. Knows from that when
- * the cluster must go by the true time.
+ * Makes clocks wrong by seconds, days and years, in both directions, from the start of a run or by jumps. Knows from
+ * that when the cluster must go by the true time.
  */
 public final class WildClocks implements ClockChecker.Terms {
 
@@ -163,8 +163,9 @@ public final class WildClocks implements ClockChecker.Terms {
     }
 
     /** Called at each tick of a lane that serves requests. */
-    public void onUsed(long clusterMs, boolean hasMedian) {
-        if (!hasMedian) {
+    public void onUsed(Clocks ofLane, long nowMs) {
+        long clusterMs = ofLane.clusterMs(nowMs);
+        if (!ofLane.followsMedian()) {
             medianSinceUs = world.schedule().nowUs() + RISE_US;
         }
         latestUsedMs = Math.max(latestUsedMs, clusterMs);

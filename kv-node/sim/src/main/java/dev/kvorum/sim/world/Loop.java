@@ -156,10 +156,7 @@ public final class Loop implements LaneLoop.Shell {
         step(new ReplicationInput.Tick(node.wallMs()));
         for (LaneMachine machine : data.machines()) {
             if (!machine.clocks().isInDoubt(node.nowMs())) {
-                world.witness()
-                        .onTime(
-                                machine.clocks().clusterMs(node.nowMs()),
-                                machine.clocks().followsMedian());
+                world.witness().onTime(machine.clocks(), node.nowMs());
             }
         }
         OutlierShell outliers = node.outliers();

@@ -5,6 +5,7 @@ import dev.kvorum.core.lane.Note;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.ReplicationMessage;
 import dev.kvorum.core.lane.log.LogNews;
+import dev.kvorum.core.lane.state.Clocks;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.TransactionMessage;
 import dev.kvorum.core.ring.Key;
@@ -38,8 +39,8 @@ public interface Witness {
     /** Called around each step of a lane that is not sure of the cluster's time, with the time that it goes by. */
     default void onUnsure(long clusterMs, long runsForMs) {}
 
-    /** Called at each tick of a lane that holds no requests back for its clock, with the time that it goes by. */
-    default void onTime(long clusterMs, boolean hasMedian) {}
+    /** Called at each tick of a lane that holds no requests back for its clock. */
+    default void onTime(Clocks clocks, long nowMs) {}
 
     /** Called when a client of a leader bucket hears by which time its request was judged. */
     default void onJudged(Object request, long begunUs, long judgedByMs) {}

@@ -260,7 +260,7 @@ public final class LaneState implements ShardOutlook, Host {
 
     /**
      * The time by which values expire in a shard that has reached this time (rule 9). A small lead may be a difference
-     * between the nodes, and counts, so that time does not fall with a change of leader. A wrong clock has left any other.
+     * between the nodes, and counts, so that time does not fall with a change of leader.
      */
     public long expiryTime(long shardTime) {
         return Hlc.millis(shardTime) > wallMs() + ClockReading.SAME_MS && table().has(Feature.MEDIAN_CLOCK)

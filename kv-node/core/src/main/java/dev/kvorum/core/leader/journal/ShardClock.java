@@ -40,8 +40,8 @@ public final class ShardClock {
     }
 
     /**
-     * Rule T17: reaches another shard's expiry time. After a small step it waits there for its own. If it ran on at once, two
-     * shards would drive each other ahead by the rounding of their clocks.
+     * Rule T17: reaches another shard's expiry time. After a small step it waits there for its own. If it ran on at
+     * once, two shards would drive each other ahead by the rounding of their clocks.
      */
     public void follow(long timestamp) {
         nextTime();

@@ -39,9 +39,9 @@ public sealed interface JobEffect {
     /**
      * Records the claim under the last of these clusters, unless one of them has another uid's: {@code Done}.
      *
-     * @param isDoubtful whether it also fails if an ancestor's records may be incomplete
+     * @param doubted it also fails if one of these clusters may lack a record
      */
-    record Claim(long task, RestoreClaim claim, List<String> clusters, boolean isDoubtful) implements Task {}
+    record Claim(long task, RestoreClaim claim, List<String> clusters, List<String> doubted) implements Task {}
 
     /** Writes the missing records of the restores, and the manifest if all its files are there: {@code Done}. */
     record WriteManifest(

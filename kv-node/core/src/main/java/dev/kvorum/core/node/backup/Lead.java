@@ -238,7 +238,10 @@ final class Lead {
                 .ifPresentOrElse(
                         claim -> run(
                                 number -> new JobEffect.Claim(
-                                        number, claim, lineage().clusters(), mayComeWithRecovery(keys)),
+                                        number,
+                                        claim,
+                                        lineage().clusters(),
+                                        mayComeWithRecovery(keys) ? lineage().ancestors() : List.of()),
                                 JobInput.Done.class,
                                 _ -> onAllowed(basis, manifest, point)),
                         () -> onAllowed(basis, manifest, point));
