@@ -182,6 +182,7 @@ nav:
     - internals/eviction.md
     - internals/counting.md
     - internals/clearing.md
+    - internals/whole-database.md
   - Redis and transactions:
     - internals/programs.md
     - internals/transactions.md

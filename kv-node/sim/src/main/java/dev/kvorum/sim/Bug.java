@@ -48,6 +48,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
             "scan",
             "counts",
             "clears",
+            "whole",
             "discard",
             "agreement",
             "watch",
@@ -125,7 +126,7 @@ record Bug(String name, Flaws flaws, @Nullable GroupShellFlaw group, List<Scenar
         boolean isOfLeaders = scenario == Scenario.LEADER || scenario == Scenario.COUNTS;
         return switch (isOfLeaders && flaws.area() == Area.NONE ? Area.LEADER : flaws.area()) {
             case NONE -> Healing.any(dice);
-            case RECEIPTS, REMOVAL, CLOCK, GROUPS, RENEWALS, TRANSACTIONS, DATABASES, LISTINGS, COPIES, POINTS ->
+            case RECEIPTS, REMOVAL, CLOCK, GROUPS, RENEWALS, TRANSACTIONS, DATABASES, LISTINGS, COPIES, POINTS, WHOLE ->
                 Healing.all(dice);
 
             case LEADER, WATCH, TRACKING, EXPIRY, MESSAGES -> dice.chance(500) ? Healing.none(dice) : Healing.all(dice);

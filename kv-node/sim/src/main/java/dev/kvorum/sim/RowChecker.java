@@ -101,7 +101,7 @@ final class RowChecker {
             if (write != null) {
                 write.acknowledged.merge(from, ack.epoch(), Math::max);
             }
-        } else if (message instanceof Forwarded(long id, ClientReply.Written written, var _)) {
+        } else if (message instanceof Forwarded(long id, ClientReply.Written written, var _, var _)) {
             passedOn.add(new State(node.index(), written.digest()));
         }
     }

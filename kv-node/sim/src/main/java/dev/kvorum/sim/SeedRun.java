@@ -152,7 +152,8 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     /** Null if the run has no change log. */
     private static PointRun.@Nullable Aim aimAtPoints(
             Scenario asked, Scenario beneath, WorldSettings.Flaws flaws, Dice dice) {
-        if (asked == Scenario.POINTS || flaws.area() == WorldSettings.Area.POINTS) {
+        boolean isOfWhole = flaws.area() == WorldSettings.Area.WHOLE && dice.chance(500);
+        if (asked == Scenario.POINTS || flaws.area() == WorldSettings.Area.POINTS || isOfWhole) {
             PointRun.Aim aim = dice.chance(250) ? PointRun.Aim.AT_CLOSINGS : PointRun.Aim.ONLY_AT_CLOSINGS;
             return beneath == Scenario.CALM ? PointRun.Aim.AT_RESTARTS : aim;
         }
@@ -162,6 +163,9 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
     private static Healing withFeaturesOfSeed(Healing drawn, long seed, Scenario scenario, WorldSettings.Flaws flaws) {
         Healing healing = withBucketOfSeed(seed % 3 == 1 ? drawn.withSlowStart() : drawn, seed, scenario, flaws);
         healing = scenario == Scenario.CLEARS ? healing.withClearing() : healing;
+        boolean isOfLevel23 =
+                flaws.area() == WorldSettings.Area.WHOLE || (flaws.equals(WorldSettings.Flaws.NONE) && seed % 5 != 0);
+        healing = isOfLevel23 ? healing : healing.withoutOneMoment();
         return scenario.hasSlowReaders(seed, flaws) ? healing.withSpilledAnswers() : healing;
     }
 
@@ -194,7 +198,7 @@ final class SeedRun implements Course, Witness, DotChecker.Terms {
         var cuts = new CutChecker(checker, clients.keys(), led.histories(), this::excusedUntilUs);
         var taken = new Backups(world, cuts, led.transactions(), luck.split());
         if (clears != null) {
-            taken.showRestoresTo(clears::onRestored);
+            taken.showRestoresTo(clears::onRestored, clears::onPoint);
         }
         return taken;
     }

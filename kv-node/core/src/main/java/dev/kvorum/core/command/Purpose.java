@@ -2,6 +2,7 @@ package dev.kvorum.core.command;
 
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.TransactionMessage;
+import dev.kvorum.core.request.WholeCommand;
 import dev.kvorum.core.resp.Words;
 
 /** What the names of a request's commands say about the space that it needs. Each constant needs more than the last. */
@@ -37,6 +38,7 @@ public enum Purpose {
     static Purpose of(Words command, Purpose ofScripts) {
         return switch (command.name()) {
             case "DEL", "UNLINK", "GETDEL", "FLUSHDB", "FLUSHALL", "PUBLISH", "SPUBLISH" -> REMOVES;
+            case WholeCommand.NAME -> REMOVES;
             case "GETEX", "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT", "PERSIST" -> REMOVES;
             case "HDEL", "HGETDEL", "HPERSIST", "SREM", "SPOP", "XTRIM", "XDEL", "XACK" -> REMOVES;
             case "LPOP", "RPOP", "LMPOP", "BLPOP", "BRPOP", "BLMPOP", "LREM", "LTRIM" -> REMOVES;

@@ -1,7 +1,5 @@
 package dev.kvorum.core.command;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.kvorum.core.command.ListedKeys.Listing;
 import dev.kvorum.core.redis.CursorKeys;
 import dev.kvorum.core.redis.Glob;
@@ -27,9 +25,6 @@ final class SpanListing implements KeyListing {
 
     private static final int SHARD_STEPS = 256;
     private static final int KEY_STEPS = 64;
-
-    /** A longer pattern is not sent to every shard. */
-    private static final int MAX_SENT_PATTERN_BYTES = 256;
 
     private static final byte[] NOTHING = {};
     private static final Key LOWEST = new Key(0, NOTHING);
@@ -77,11 +72,10 @@ final class SpanListing implements KeyListing {
     private @Nullable KeyFilter filter(byte[] pattern) {
         byte[] prefix = Glob.prefixOf(pattern, Key.MAX_BYTES);
         boolean isPlain = pattern.length == prefix.length + 1 && pattern[prefix.length] == '*';
-        boolean isSent = !isPlain && pattern.length <= MAX_SENT_PATTERN_BYTES;
         List<Key> prefixes = readableWithin(prefix);
         return prefixes.isEmpty()
                 ? null
-                : new KeyFilter(prefixes, isSent ? new String(pattern, ISO_8859_1) : KeyFilter.ANY, false);
+                : new KeyFilter(prefixes, isPlain ? KeyFilter.ANY : KeyFilter.sent(pattern), false);
     }
 
     private List<Key> readableWithin(byte[] prefix) {

@@ -37,6 +37,7 @@ final class DatabaseCount {
     long tookMs;
 
     private final long timeMs;
+    private final NextEnds ends = new NextEnds();
     private long keys;
     private long expiring;
     private long ttlSumMs;
@@ -63,11 +64,22 @@ final class DatabaseCount {
     private void count(Life life, int sign) {
         if (life.endMs > timeMs) {
             keys += sign;
+            ends.count(life.endMs, sign, keys);
             if (life.expiresAtMs != 0) {
                 expiring += sign;
                 ttlSumMs += sign * Math.min(MAX_TTL_MS, life.expiresAtMs - timeMs);
             }
         }
+    }
+
+    /** Without those that had expired at the latest time which the count has {@linkplain #reach reached}. */
+    long keys() {
+        return keys - ends.ended();
+    }
+
+    /** Leaves out the keys that have expired by this time of the shard. Returns false if that needs another scan. */
+    boolean reach(long shardMs) {
+        return ends.reach(shardMs);
     }
 
     /** Whether none of the keys has expired by this time of the shard. */
@@ -77,6 +89,6 @@ final class DatabaseCount {
 
     KeyCount shown(int database, int slots, long shardMs) {
         long meanTtlMs = expiring == 0 ? 0 : Math.max(0, ttlSumMs / expiring - (shardMs - timeMs));
-        return new KeyCount(database, slots, keys, expiring, meanTtlMs);
+        return new KeyCount(database, slots, keys(), Math.max(0, expiring - ends.ended()), meanTtlMs);
     }
 }

@@ -16,6 +16,7 @@ import dev.kvorum.core.version.KvObject;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -60,6 +61,11 @@ final class KeyCounting implements Leading.Listener {
                 door.accept(Unanswered.UNAVAILABLE);
             }
         });
+    }
+
+    OptionalLong keys(int shard, int database) {
+        ShardCount count = countOf(shard, database);
+        return count == null ? OptionalLong.empty() : count.keys(Key.databaseOf(database));
     }
 
     private boolean isAskedOften(int shard, CountKeys question) {

@@ -43,7 +43,8 @@ final class Polls {
 
     void onQuestion(Question question, Consumer<Answer> door) {
         int shard = Watching.shardOf(here, question.slots());
-        if (shard < 0 || !leading.leads(shard) || here.hasStopped(shard)) {
+        boolean leads = shard >= 0 && leading.leads(shard) && !here.hasStopped(shard);
+        if (!leads && !(question instanceof WatchMessage.ReadView)) {
             door.accept(Unanswered.UNAVAILABLE);
             return;
         }
@@ -55,6 +56,7 @@ final class Polls {
             case FlushToList flush -> onFlushToList(shard, flush, door);
             case Poll poll -> onPoll(shard, poll, door);
             case WatchMessage.Clear clear -> leading.clear(shard, clear, door);
+            case WatchMessage.ReadView read -> leading.read(read, door);
             case WatchMessage.FindLogEnd find -> logs.onFindEnd(shard, find, door);
             case WatchMessage.FindSharedLogEnd find -> logs.onFindEnd(shard, find, door);
             case WatchMessage.ReadLog read -> logs.onRead(shard, read, door);

@@ -98,6 +98,10 @@ final class Questions {
     }
 
     private @Nullable NodeId homeOf(Question question) {
+        if (question instanceof WatchMessage.ReadView read) {
+            NodeId holder = read.part().holder();
+            return here.serves() && here.hasRing() && here.isLive(holder) ? holder : null;
+        }
         int shard = Watching.shardOf(here, question.slots());
         return shard >= 0 && here.serves() && here.table().has(Feature.LEADERS) ? here.home(shard) : null;
     }

@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,11 @@ final class ShardCount {
     /** Whether the shard's time has gone back, so that the counts may lack keys that are live again. */
     boolean isOutdated() {
         return store.timeMs() < latestShardMs;
+    }
+
+    OptionalLong keys(int database) {
+        DatabaseCount count = counts.get(database);
+        return count == null || isOutdated() ? OptionalLong.empty() : OptionalLong.of(count.keys());
     }
 
     boolean isAskedOften() {
@@ -164,7 +170,7 @@ final class ShardCount {
 
     private boolean isExact(int database, long shardMs) {
         DatabaseCount count = counts.get(database);
-        return count != null && count.isExactAt(shardMs);
+        return count != null && count.reach(shardMs);
     }
 
     /**

@@ -58,6 +58,7 @@ public final class Watching {
         counts = new ReplicaCounts(here, leading, this::send);
         keys = new KeyCounting(here, objects, leading);
         cleared = new ClearedKeys(here, leading);
+        leading.countBy(keys::keys);
         leading.listen(keys);
         leading.listen(feeds);
         leading.listen(logs);

@@ -163,14 +163,16 @@ public record Journal(
         return term.equals(that.term) ? round > that.round : term.isAfter(that.term);
     }
 
-    /** This journal without the objects that a split has given to another shard. Both halves keep the marks. */
+    /** This journal without what a split has given to another shard. Both halves keep marks and their intents. */
     public Journal within(SlotRange slots) {
         return new Journal(
                 term,
                 round,
                 time,
                 objects.stream()
-                        .filter(stored -> slots.contains(stored.key().slot()) || ClearMarks.isRecord(stored.key()))
+                        .filter(stored -> slots.contains(stored.key().slot())
+                                || ClearMarks.isRecord(stored.key())
+                                || ClearMarks.isIntent(stored.key()))
                         .toList(),
                 ancestors,
                 senders,

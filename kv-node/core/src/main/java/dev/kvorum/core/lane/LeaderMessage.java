@@ -123,7 +123,12 @@ public sealed interface LeaderMessage extends ReplicationMessage.OfLeader {
      * @param reply null if the write has had no effect, and will have none
      */
     record Verdict(
-            long id, NodeId asker, Term term, @Nullable ClientReply reply) implements LeaderMessage {
+            long id, NodeId asker, Term term, @Nullable ClientReply reply, long carriedInterval)
+            implements LeaderMessage {
+        public Verdict(long id, NodeId asker, Term term, @Nullable ClientReply reply) {
+            this(id, asker, term, reply, 0);
+        }
+
         @Override
         public long valueBytes() {
             return reply == null ? 0 : reply.heapBytes();

@@ -4,12 +4,14 @@ import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
 import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
+import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the other protocols of a lane need of leader mode. All calls, in both directions, happen within a step. */
@@ -124,8 +126,8 @@ public interface Leading {
         /** Keeps transactions across slots from changing the shard, for at most so long (rule T14). */
         Closing close(int maxMs);
 
-        /** Lets the further writes of clients to the bucket of this number wait, until {@link #releaseWrites}. */
-        void holdWrites(int bucket);
+        /** Lets the further writes of clients at such keys wait, until {@link #releaseWrites}. */
+        void holdWrites(Predicate<Key> which);
 
         /** Does nothing unless writes are held. */
         void releaseWrites();
@@ -174,6 +176,13 @@ public interface Leading {
         long revisionMs();
     }
 
+    /** Knows how many keys the objects have that the lane has handed to its store. */
+    interface Counter {
+
+        /** Empty unless the database was counted in this term. Values that have expired since then may count. */
+        OptionalLong keys(int shard, int database);
+    }
+
     /** Null unless this node leads the shard, and has got a round decided. */
     @Nullable
     OwnStore ownStore(int shard);
@@ -206,6 +215,11 @@ public interface Leading {
 
     /** Answers a {@link WatchMessage.Clear} exactly once, for a shard that this node {@link #leads}. */
     void clear(int shard, WatchMessage.Clear question, Consumer<WatchMessage.Answer> door);
+
+    void countBy(Counter counter);
+
+    /** Answers exactly once, whoever leads the shard by now. */
+    void read(WatchMessage.ReadView question, Consumer<WatchMessage.Answer> door);
 
     /** Whether this replica's store may have values that a mark hides. */
     boolean hasMarks(int shard);

@@ -55,6 +55,9 @@ public final class ReplicationCodec {
     private static final int FORWARD_WITH_TICKET = 64;
     private static final int FORWARDED_WITH_ROOM = 68;
 
+    /** Has an interval in place of the id, and precedes the message that carries it. */
+    private static final int IN_INTERVAL = 125;
+
     /**
      * The length of an unused list of nodes at the end of a {@code Yielded} message. The empty list is written only
      * because earlier builds fail to decode the message without it.
@@ -64,6 +67,9 @@ public final class ReplicationCodec {
     private ReplicationCodec() {}
 
     public static void write(ReplicationMessage message, WireWriter out) {
+        if (message.carriedInterval() != 0) {
+            out.putByte(IN_INTERVAL).putVar(message.carriedInterval());
+        }
         switch (message) {
             case Forward forward -> writeForward(forward, out);
             case Forwarded forwarded ->
@@ -129,6 +135,21 @@ public final class ReplicationCodec {
      */
     public static ReplicationMessage read(WireReader in) {
         int kind = in.getByte();
+        if (kind != IN_INTERVAL) {
+            return read(kind, in);
+        }
+        long interval = in.getVar();
+        return switch (read(in.getByte(), in)) {
+            case Forward it ->
+                new Forward(it.id(), it.session(), it.number(), it.detour(), it.request(), it.ticket(), interval);
+            case Forwarded it -> new Forwarded(it.id(), it.reply(), it.hasRoom(), interval);
+            case LeaderMessage.Verdict it ->
+                new LeaderMessage.Verdict(it.id(), it.asker(), it.term(), it.reply(), interval);
+            default -> throw new MalformedException("this kind of message carries no interval");
+        };
+    }
+
+    private static ReplicationMessage read(int kind, WireReader in) {
         long id = in.getLong();
         return switch (kind) {
             case FORWARD, FORWARD_WITH_TICKET -> readForward(kind, id, in);

@@ -22,15 +22,26 @@ public sealed interface ReplicationMessage {
      */
     long id();
 
+    /** The interval of the change log that the receiver must open first (rule P11); 0 for none. */
+    default long carriedInterval() {
+        return 0;
+    }
+
     /**
      * Returns this message with its remaining timeout reduced by {@code ageMs}, the time that it spent in transit. A
      * timeout of 0 means that the sender has given up.
      */
     default ReplicationMessage aged(long ageMs) {
         return switch (this) {
-            case Forward(long id, long session, long number, Detour detour, ClientRequest request, var ticket) ->
+            case Forward it ->
                 new Forward(
-                        id, session, number, detour, request.withTimeoutMs(left(request.timeoutMs(), ageMs)), ticket);
+                        it.id,
+                        it.session,
+                        it.number,
+                        it.detour,
+                        it.request.withTimeoutMs(left(it.request.timeoutMs(), ageMs)),
+                        it.ticket,
+                        it.carriedInterval);
             case WriteReplica(long id, long epoch, Key key, KvObject object, Durability durability, int remainingMs) ->
                 new WriteReplica(id, epoch, key, object, durability, left(remainingMs, ageMs));
             case ReadReplica(long id, long epoch, Key key, Detail detail, int remainingMs) ->
@@ -88,8 +99,19 @@ public sealed interface ReplicationMessage {
             long number,
             Detour detour,
             ClientRequest request,
-            LeaderMessage.@Nullable Ticket ticket)
+            LeaderMessage.@Nullable Ticket ticket,
+            long carriedInterval)
             implements ReplicationMessage {
+        public Forward(
+                long id,
+                long session,
+                long number,
+                Detour detour,
+                ClientRequest request,
+                LeaderMessage.@Nullable Ticket ticket) {
+            this(id, session, number, detour, request, ticket, 0);
+        }
+
         public Forward(long id, long session, long number, Detour detour, ClientRequest request) {
             this(id, session, number, detour, request, null);
         }
@@ -124,7 +146,11 @@ public sealed interface ReplicationMessage {
      *
      * @param hasRoom whether the request has named its {@link ClientRequest#replyBytes}
      */
-    record Forwarded(long id, ClientReply reply, boolean hasRoom) implements ReplicationMessage {
+    record Forwarded(long id, ClientReply reply, boolean hasRoom, long carriedInterval) implements ReplicationMessage {
+
+        public Forwarded(long id, ClientReply reply, boolean hasRoom) {
+            this(id, reply, hasRoom, 0);
+        }
 
         public Forwarded(long id, ClientReply reply) {
             this(id, reply, false);

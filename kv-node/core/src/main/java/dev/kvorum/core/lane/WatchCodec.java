@@ -25,16 +25,22 @@ import dev.kvorum.core.lane.WatchMessage.Lag;
 import dev.kvorum.core.lane.WatchMessage.LogPosition;
 import dev.kvorum.core.lane.WatchMessage.Logged;
 import dev.kvorum.core.lane.WatchMessage.Marked;
+import dev.kvorum.core.lane.WatchMessage.Names;
 import dev.kvorum.core.lane.WatchMessage.NoStates;
 import dev.kvorum.core.lane.WatchMessage.Poll;
 import dev.kvorum.core.lane.WatchMessage.ReadLog;
 import dev.kvorum.core.lane.WatchMessage.ReadStates;
+import dev.kvorum.core.lane.WatchMessage.ReadView;
+import dev.kvorum.core.lane.WatchMessage.Shown;
 import dev.kvorum.core.lane.WatchMessage.States;
 import dev.kvorum.core.lane.WatchMessage.StillCounting;
 import dev.kvorum.core.lane.WatchMessage.ToLeader;
 import dev.kvorum.core.lane.WatchMessage.Unanswered;
+import dev.kvorum.core.lane.view.ViewRead;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.lane.watch.Selection;
+import dev.kvorum.core.request.AttemptId;
+import dev.kvorum.core.request.View;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -74,6 +80,9 @@ final class WatchCodec {
     private static final int CLEARED = 23;
     private static final int MARKED = 24;
     private static final int FIND_SHARED_LOG_END = 25;
+    private static final int READ_VIEW = 30;
+    private static final int NAMES = 31;
+    private static final int SHOWN = 32;
 
     private WatchCodec() {}
 
@@ -123,6 +132,10 @@ final class WatchCodec {
                 flush.slots().write(out.putByte(FLUSH_TO_LIST));
                 out.putVar(flush.bucket());
             }
+            case ReadView read -> {
+                read.part().write(read.view().write(out.putByte(READ_VIEW)));
+                read.read().write(out);
+            }
             case Clear clear -> {
                 clear.slots().write(out.putByte(CLEAR));
                 writeSince(clear.since(), out.putVar(clear.bucket()));
@@ -148,6 +161,11 @@ final class WatchCodec {
             case Complete complete -> writeComplete(complete, out.putByte(COMPLETE));
             case Marked marked -> writeMarked(marked, out.putByte(MARKED));
             case ClearSince since -> writeSince(since, out.putByte(CLEAR_SINCE));
+            case Names names -> {
+                out.putByte(NAMES).putList(names.keys(), key -> key.write(out));
+                RepairCodec.writeKey(names.next(), out);
+            }
+            case Shown shown -> RepairCodec.writeObjects(shown.objects(), out.putByte(SHOWN));
             case Cleared _ -> out.putByte(CLEARED);
         }
     }
@@ -166,11 +184,7 @@ final class WatchCodec {
             case STATES ->
                 new States(id, in.getList(Long.BYTES, _ -> readState(in)), RepairCodec.readKey(in), in.getVar());
             case NO_STATES -> new NoStates(id);
-            case COUNT_REPLICAS ->
-                new ToLeader(
-                        id,
-                        new CountReplicas(
-                                SlotRange.read(in), (int) in.getVar(), in.getEnum(Durability.values()), in.getVar()));
+            case COUNT_REPLICAS -> new ToLeader(id, readCountReplicas(in));
             case COUNTED -> new FromLeader(id, new Counted((int) in.getVar()));
             case FIND_LOG_END ->
                 new ToLeader(id, new FindLogEnd((int) in.getVar(), SlotRange.read(in), in.getByte() == 1));
@@ -194,9 +208,16 @@ final class WatchCodec {
             case MARKED -> new FromLeader(id, new Marked(in.getLong(), in.getByte() == 0 ? null : readComplete(in)));
             case CLEAR -> new ToLeader(id, new Clear(SlotRange.read(in), (int) in.getVar(), readSince(in)));
             case CLEAR_SINCE -> new FromLeader(id, readSince(in));
+            case READ_VIEW -> new ToLeader(id, new ReadView(AttemptId.read(in), View.Part.read(in), ViewRead.read(in)));
+            case NAMES -> new FromLeader(id, new Names(in.getList(2, Key::read), RepairCodec.readKey(in)));
+            case SHOWN -> new FromLeader(id, new Shown(RepairCodec.readObjects(in)));
             case CLEARED -> new FromLeader(id, new Cleared());
             default -> throw new MalformedException("unknown kind of watch message " + kind);
         };
+    }
+
+    private static CountReplicas readCountReplicas(WireReader in) {
+        return new CountReplicas(SlotRange.read(in), (int) in.getVar(), in.getEnum(Durability.values()), in.getVar());
     }
 
     private static void writeComplete(Complete complete, WireWriter out) {

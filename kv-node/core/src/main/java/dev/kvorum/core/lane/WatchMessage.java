@@ -1,8 +1,11 @@
 package dev.kvorum.core.lane;
 
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.view.ViewRead;
 import dev.kvorum.core.lane.watch.Bookmark;
 import dev.kvorum.core.lane.watch.Selection;
+import dev.kvorum.core.request.AttemptId;
+import dev.kvorum.core.request.View;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
@@ -67,6 +70,15 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
      */
     record Clear(SlotRange slots, int bucket, ClearSince since) implements Question {}
 
+    /** Goes to the holder of a part of a {@link View}, and renews its lease. Needs feature level 23. */
+    record ReadView(AttemptId view, View.Part part, ViewRead read) implements Question {
+
+        @Override
+        public SlotRange slots() {
+            return part.slots();
+        }
+    }
+
     /** How good a count of keys must be. */
     enum Accuracy {
         /** It includes each write that was acknowledged before, and no value that had expired by then. */
@@ -130,6 +142,16 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
     record ClearSince(Term term, long time) implements Answer {
         public static final ClearSince NONE = new ClearSince(Term.NONE, 0);
     }
+
+    /**
+     * A page of a view's live keys.
+     *
+     * @param next the first key of the next page; null after the last
+     */
+    record Names(List<Key> keys, @Nullable Key next) implements Answer {}
+
+    /** The objects of a view in the order of the wanted keys. There are fewer if the others did not fit. */
+    record Shown(List<StoredObject> objects) implements Answer {}
 
     /** The mark of a {@link Clear} is decided. */
     record Cleared() implements Answer {}
@@ -196,7 +218,7 @@ public sealed interface WatchMessage extends ReplicationMessage.OfWatch {
         UNAVAILABLE,
         /** A lane has no room for further watches. */
         OVERLOADED,
-        /** The changes since the bookmark are not known any more, or the home may lack the writes to be counted. */
+        /** The changes since the bookmark are not known, the home may lack the counted writes, or the view is gone. */
         FORGOTTEN
     }
 

@@ -3,6 +3,7 @@ package dev.kvorum.core.lane;
 import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** A program that takes too long for an event loop. It touches no state of its lane. */
 public interface WorkerTask {
 
-    /** What the worker thread offers. */
-    interface Worker {
+    /** The objects of the store, as they are or as they were. */
+    interface Reader {
         /**
          * Reads the store, and may block. The result reflects each write that the lane had emitted before the task.
          * Null if that fails.
@@ -24,6 +25,18 @@ public interface WorkerTask {
          * until the visitor returns false. They are as new as those of {@link #read}. Returns false if that fails.
          */
         boolean list(int slot, Key from, BiPredicate<Key, KvObject> visitor);
+    }
+
+    /** Some slots of the store at one moment. It may be read by any worker thread, and is closed by one. */
+    interface Pin extends Reader {
+        void close();
+    }
+
+    /** What the worker thread offers. */
+    interface Worker extends Reader {
+
+        /** Has each write that the lane knew to be stored before the task, also if that {@link #isBrief}. */
+        Pin pin(SlotRange slots);
 
         /** The script engine of this thread. From the first call on, {@code SCRIPT KILL} applies to the task. */
         Scripts scripts(int bucket);
@@ -35,7 +48,7 @@ public interface WorkerTask {
     /** Never throws an exception. */
     void run(Worker worker);
 
-    /** Whether it only reads a little of a scratch file, and so needs nothing of the store. */
+    /** Whether it only uses a scratch file or a pin, and so need not wait for the lane's writes. */
     default boolean isBrief() {
         return false;
     }

@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The leader of one shard in one term. It joins the parts, and decides the order in which they get each event. */
@@ -133,8 +134,8 @@ final class Leader implements Leading.Publisher {
     }
 
     @Override
-    public void holdWrites(int bucket) {
-        requests.holdWrites(bucket);
+    public void holdWrites(Predicate<Key> which) {
+        requests.holdWrites(which);
     }
 
     @Override
@@ -163,7 +164,9 @@ final class Leader implements Leading.Publisher {
 
         @Override
         public boolean clearSlotFor(LeaderRequest job) {
-            return !clears.waitIn(job.key()) && transactions.locks.clearSlotFor(job);
+            return !clears.waitIn(job.key())
+                    && !transactions.awaitsDatabaseOf(job.key())
+                    && transactions.locks.clearSlotFor(job);
         }
 
         @Override

@@ -86,7 +86,7 @@ public final class Leaders implements Leading {
         this.lane = new LeaderLane(here, objects, unacknowledged);
         this.journals = new Journals(lane, replica);
         this.answers = new SpilledAnswers(lane);
-        this.transactions = new LaneTransactions(here);
+        this.transactions = new LaneTransactions(lane);
         this.shared = new Leader.Shared(lane, journals, answers, transactions, catchUp, this::schedule);
         this.promises = journals.promises;
     }
@@ -193,6 +193,21 @@ public final class Leaders implements Leading {
     @Override
     public void clear(int shard, WatchMessage.Clear question, Consumer<WatchMessage.Answer> door) {
         Objects.requireNonNull(byShard.get(shard)).clears.onQuestion(question, door);
+    }
+
+    @Override
+    public void countBy(Counter counter) {
+        transactions.counter = counter;
+    }
+
+    @Override
+    public void read(WatchMessage.ReadView question, Consumer<WatchMessage.Answer> door) {
+        transactions.views.onQuestion(question, door);
+    }
+
+    /** How many shards this lane keeps pinned for views. */
+    public int views() {
+        return transactions.views.size();
     }
 
     @Override
@@ -307,6 +322,7 @@ public final class Leaders implements Leading {
         reconsider();
         handovers.onTick();
         answers.onTick();
+        transactions.views.onTick();
         here.charges.memory().onPagesHeld(lane.unpublishedBytes());
         byShard.values().forEach(Leader::onTick);
     }

@@ -9,6 +9,8 @@ import dev.kvorum.core.lane.cut.CutOrder.Extent;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.lane.cut.CutResult.Refused;
 import dev.kvorum.core.lane.state.LaneState;
+import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.Key;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +106,8 @@ final class Cut {
             end(Refused.REOPENED);
         }
         if (stage == Stage.DRAINING && Objects.requireNonNull(closing).isDrained()) {
-            holdWrites();
+            // Otherwise a shard that pauses late could show a write that has followed one which another shard lacks.
+            Objects.requireNonNull(publisher).holdWrites(this::keepsOrderIn);
             await(Stage.DRAINED);
         }
         if (stage == Stage.PAUSING && (publisher == null || publisher.isIdle())) {
@@ -115,11 +118,10 @@ final class Cut {
         }
     }
 
-    /** Otherwise a shard that pauses late could show a write that has followed one which another shard lacks. */
-    private void holdWrites() {
-        if (order.isExport()) {
-            Objects.requireNonNull(publisher).holdWrites(order.exported());
-        }
+    private boolean keepsOrderIn(Key key) {
+        return order.isExport()
+                ? key.baseBucket() == order.exported()
+                : here.table().has(Feature.ORDERED_POINTS) && here.settings(key).crossSlot();
     }
 
     private long horizonMs() {

@@ -155,6 +155,7 @@ final class Admission {
     private static boolean freesLocks(ClientRequest request) {
         return request.operation() instanceof Operation.Participate(TransactionMessage message)
                 && !(message instanceof TransactionMessage.Lock lock && lock.stamp() == 0)
+                && !(message instanceof TransactionMessage.Survey)
                 && !(message instanceof TransactionMessage.ListKeys list
                         && list.lock().stamp() == 0);
     }

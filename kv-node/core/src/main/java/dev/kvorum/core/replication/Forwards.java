@@ -432,7 +432,15 @@ final class Forwards {
         long number = numbers.merge(forward.target, 1L, Long::sum);
         here.links.watch(forward.target);
         here.send(
-                forward.target, new Forward(forward.id, here.session(), number, forward.detour, left, forward.ticket));
+                forward.target,
+                new Forward(
+                        forward.id,
+                        here.session(),
+                        number,
+                        forward.detour,
+                        left,
+                        forward.ticket,
+                        here.recorder.carried()));
     }
 
     private void end(ForwardOperation forward, ClientReply reply) {

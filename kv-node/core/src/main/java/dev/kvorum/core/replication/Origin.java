@@ -34,7 +34,8 @@ sealed interface Origin extends Charges.Payer {
         ClientReply reply = here.explanations.isIdle() ? plain : here.explanations.end(this, plain, here.ring());
         switch (this) {
             case Door(long requestId, boolean _) -> here.emit(new ReplicationEffect.Reply(requestId, reply));
-            case Peer peer -> here.send(peer.node(), new Forwarded(peer.id(), reply, peer.hasRoom()));
+            case Peer peer ->
+                here.send(peer.node(), new Forwarded(peer.id(), reply, peer.hasRoom(), here.recorder.carried()));
             case Own own -> own.sink().accept(reply);
         }
     }

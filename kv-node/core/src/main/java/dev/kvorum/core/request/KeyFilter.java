@@ -22,7 +22,15 @@ public record KeyFilter(List<Key> prefixes, String pattern, boolean onlyCounts) 
 
     public static final String ANY = "*";
 
-    static KeyFilter read(WireReader in) {
+    /** A longer pattern is not sent to every shard. */
+    private static final int MAX_PATTERN_BYTES = 256;
+
+    /** The pattern for a filter whose receiver matches the names again. */
+    public static String sent(byte[] pattern) {
+        return pattern.length <= MAX_PATTERN_BYTES ? new String(pattern, ISO_8859_1) : ANY;
+    }
+
+    public static KeyFilter read(WireReader in) {
         List<Key> prefixes = in.getList(2, Key::read);
         if (prefixes.isEmpty()) {
             throw new MalformedException("a listing has no prefix");
@@ -30,7 +38,7 @@ public record KeyFilter(List<Key> prefixes, String pattern, boolean onlyCounts) 
         return new KeyFilter(prefixes, new String(in.getBytes(), ISO_8859_1), in.getByte() != 0);
     }
 
-    void write(WireWriter out) {
+    public void write(WireWriter out) {
         out.putList(prefixes, prefix -> prefix.write(out));
         out.putBytes(pattern.getBytes(ISO_8859_1)).putByte(onlyCounts ? 1 : 0);
     }

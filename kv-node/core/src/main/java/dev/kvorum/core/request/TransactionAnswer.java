@@ -1,6 +1,7 @@
 package dev.kvorum.core.request;
 
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import java.util.List;
@@ -40,7 +41,15 @@ public sealed interface TransactionAnswer {
     }
 
     /**
-     * The leader of these slots has written pages, prepared, committed or aborted.
+     * The database is locked.
+     *
+     * @param locked has no objects
+     * @param keys how many it has in the shard; -1 if the leader has no count, or was asked for none
+     */
+    record DatabaseLocked(Locked locked, NodeId leader, long keys) implements TransactionAnswer {}
+
+    /**
+     * The leader of these slots is ready, or has written pages, prepared, committed or aborted.
      *
      * @param interval of the change log, which was open at that leader when it answered
      */

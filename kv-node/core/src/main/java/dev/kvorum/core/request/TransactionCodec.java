@@ -1,5 +1,6 @@
 package dev.kvorum.core.request;
 
+import dev.kvorum.core.request.TransactionAnswer.DatabaseLocked;
 import dev.kvorum.core.request.TransactionAnswer.Done;
 import dev.kvorum.core.request.TransactionAnswer.Listed;
 import dev.kvorum.core.request.TransactionAnswer.Locked;
@@ -9,9 +10,12 @@ import dev.kvorum.core.request.TransactionMessage.Ask;
 import dev.kvorum.core.request.TransactionMessage.Commit;
 import dev.kvorum.core.request.TransactionMessage.ListKeys;
 import dev.kvorum.core.request.TransactionMessage.Lock;
+import dev.kvorum.core.request.TransactionMessage.LockDatabase;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
+import dev.kvorum.core.request.TransactionMessage.Survey;
 import dev.kvorum.core.request.TransactionMessage.WritePages;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.Kind;
 import dev.kvorum.core.wire.MalformedException;
@@ -30,12 +34,15 @@ final class TransactionCodec {
     private static final int LIST_KEYS = 6;
     private static final int WRITE_PAGES = 7;
     private static final int COMMIT_IN_INTERVAL = 8;
+    private static final int SURVEY = 9;
+    private static final int LOCK_DATABASE = 10;
 
     private static final int LOCKED = 1;
     private static final int DONE = 2;
     private static final int STATUS = 3;
     private static final int LISTED = 4;
     private static final int DONE_IN_INTERVAL = 5;
+    private static final int DATABASE_LOCKED = 6;
 
     private TransactionCodec() {}
 
@@ -47,6 +54,14 @@ final class TransactionCodec {
                 writeLock(list.lock(), out.putByte(LIST_KEYS));
                 list.filter().write(out);
                 writeOptional(list.from(), out.putLong(list.time()));
+            }
+            case Survey survey -> {
+                writeLock(survey.lock(), out.putByte(SURVEY));
+                out.putVar(survey.bucket()).putEnum(survey.command());
+            }
+            case LockDatabase whole -> {
+                writeLock(whole.lock(), out.putByte(LOCK_DATABASE));
+                out.putVar(whole.bucket()).putEnum(whole.command()).putVar(whole.readers());
             }
             case Prepare prepare -> {
                 out.putByte(PREPARE).putLong(prepare.stamp()).putLong(prepare.time());
@@ -70,6 +85,10 @@ final class TransactionCodec {
         return switch (tag) {
             case LOCK -> readLock(attempt, in);
             case LIST_KEYS -> new ListKeys(readLock(attempt, in), KeyFilter.read(in), in.getLong(), readOptional(in));
+            case SURVEY -> new Survey(readLock(attempt, in), (int) in.getVar(), in.getEnum(WholeCommand.values()));
+            case LOCK_DATABASE ->
+                new LockDatabase(
+                        readLock(attempt, in), (int) in.getVar(), in.getEnum(WholeCommand.values()), (int) in.getVar());
             case PREPARE ->
                 new Prepare(attempt, in.getLong(), in.getLong(), Growth.read(in), in.getByte() != 0, Changes.read(in));
             case WRITE_PAGES -> new WritePages(attempt, in.getLong(), Changes.read(in));
@@ -93,6 +112,11 @@ final class TransactionCodec {
                 out.putLong(listed.count()).putLong(listed.skipped()).putLong(listed.steps());
                 writeOptional(listed.next(), out);
             }
+            case DatabaseLocked whole -> {
+                writeLocked(whole.locked(), out.putByte(DATABASE_LOCKED));
+                whole.leader().write(out);
+                out.putLong(whole.keys());
+            }
             case Done(SlotRange slots, long interval) when interval == 0 -> slots.write(out.putByte(DONE));
             case Done(SlotRange slots, long interval) -> {
                 slots.write(out.putByte(DONE_IN_INTERVAL));
@@ -115,6 +139,7 @@ final class TransactionCodec {
                         in.getLong(),
                         in.getLong(),
                         readOptional(in));
+            case DATABASE_LOCKED -> new DatabaseLocked(readLocked(in), NodeId.read(in), in.getLong());
             case DONE -> new Done(SlotRange.read(in));
             case DONE_IN_INTERVAL -> new Done(SlotRange.read(in), in.getVar());
             case STATUS -> in.getEnum(Status.values());

@@ -69,6 +69,33 @@ public sealed interface TransactionMessage {
         }
     }
 
+    /**
+     * Asks whether a {@link LockDatabase} would get its lock soon, and locks nothing (rule W1).
+     *
+     * @param bucket as in {@link Key#bucket}, or the number that covers all databases
+     */
+    record Survey(Lock lock, int bucket, WholeCommand command) implements TransactionMessage {
+
+        @Override
+        public AttemptId attempt() {
+            return lock.attempt();
+        }
+    }
+
+    /**
+     * Locks all keys with this number in the shard, and counts or pins them if the command says so.
+     *
+     * @param lock has no keys
+     * @param readers how many clients will read the pin, and release it
+     */
+    record LockDatabase(Lock lock, int bucket, WholeCommand command, int readers) implements TransactionMessage {
+
+        @Override
+        public AttemptId attempt() {
+            return lock.attempt();
+        }
+    }
+
     /** Stores an anchor and pages below it at once, and locks the anchor (rule T19). */
     record WritePages(AttemptId attempt, long stamp, Map<Key, KvObject> objects) implements TransactionMessage {
 

@@ -136,7 +136,11 @@ public enum Feature {
     /** A bucket has the settings of Redis that were declared for it, or that its clients have set. */
     STORED_CONFIG(23),
     /** A manifest after a pause names the last point of the idle log before it, and one with a flush its buckets. */
-    FULLER_MANIFESTS(23);
+    FULLER_MANIFESTS(23),
+    /** A transaction can lock a whole database, to clear it, count its keys or pin a view of it. */
+    DATABASE_LOCKS(23),
+    /** Backups hold writes, and requests carry the change log's interval, so both keep a connection's order. */
+    ORDERED_POINTS(23);
 
     /** The highest feature level that this build supports. */
     public static final int KNOWN_LEVEL = 23;

@@ -76,7 +76,7 @@ class KeyCountsTest {
     }
 
     @Test
-    void anExpiryCausesOneScanOfItsDatabaseAlone() {
+    void anExpiryCausesNoScan() {
         fill(0, 35);
         fill(1, 3);
         write(key(1, 0), ThreeLanes.put(1, new Expiry.After(1_000)));
@@ -85,7 +85,7 @@ class KeyCountsTest {
         nodes.run(1_000);
 
         assertThat(List.of(exact(0), exact(1), exact(1))).containsExactly(35L, 2L, 2L);
-        assertThat(objectsRead).isEqualTo(35 + 3 + 3);
+        assertThat(objectsRead).isEqualTo(35 + 3);
     }
 
     @Test

@@ -116,6 +116,7 @@ final class ThreeLanes {
         boolean damagesScratch;
         boolean refusesListing;
         int listed;
+        int pins;
         int writes;
         long noteBytes;
         long valueBytes;
@@ -144,6 +145,29 @@ final class ThreeLanes {
                 }
             }
             return !refusesListing;
+        }
+
+        @Override
+        public WorkerTask.Pin pin(SlotRange slots) {
+            var copy = new Disk();
+            copy.objects.putAll(objects);
+            pins++;
+            return new WorkerTask.Pin() {
+                @Override
+                public KvObject read(Key key) {
+                    return copy.read(key);
+                }
+
+                @Override
+                public boolean list(int slot, Key from, BiPredicate<Key, KvObject> visitor) {
+                    return copy.list(slot, from, visitor);
+                }
+
+                @Override
+                public void close() {
+                    pins--;
+                }
+            };
         }
 
         @Override

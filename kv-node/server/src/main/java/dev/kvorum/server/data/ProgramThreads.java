@@ -6,6 +6,7 @@ import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.MalformedException;
 import dev.kvorum.server.scratch.ScratchFiles;
@@ -154,6 +155,11 @@ final class ProgramThreads implements CommitListener {
             }
             damaged.forEach(name -> storage.damaged(slot, from.bucket(), name));
             return damaged.isEmpty();
+        }
+
+        @Override
+        public WorkerTask.Pin pin(SlotRange slots) {
+            return new PinnedSlots(storage.transfers().export(slots));
         }
 
         @Override

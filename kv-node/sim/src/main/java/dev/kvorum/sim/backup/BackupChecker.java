@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Checks the store after each change, and each job when it ends. */
@@ -36,6 +37,7 @@ final class BackupChecker {
 
     final CutChecker cuts;
     BiConsumer<Long, Map<Key, KvObject>> restores = (_, _) -> {};
+    Consumer<Map<Key, KvObject>> points = _ -> {};
 
     private final Archive archive;
     private final TransactionRun transactions;

@@ -96,9 +96,10 @@ public final class Backups {
         return checker.completed();
     }
 
-    /** The reader gets the time at which each whole backup has begun, and what a restore of it would bring. */
-    public void showRestoresTo(BiConsumer<Long, Map<Key, KvObject>> reader) {
-        checker.restores = reader;
+    /** The readers get what a restore of each whole backup would bring, with its beginning, and of checked points. */
+    public void showRestoresTo(BiConsumer<Long, Map<Key, KvObject>> ofBackups, Consumer<Map<Key, KvObject>> ofPoints) {
+        checker.restores = ofBackups;
+        checker.points = ofPoints;
     }
 
     /** Lets the person leave most backups to a change log. */

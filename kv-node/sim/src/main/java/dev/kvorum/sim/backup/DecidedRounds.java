@@ -28,6 +28,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The history of all leader buckets, as the disks have decided it. It knows nothing of the log's intervals. Only a
@@ -36,7 +37,17 @@ import java.util.stream.Stream;
 final class DecidedRounds {
 
     /** An intent of a transaction across slots, which was stored at this revision. */
-    record Part(long revision, Map<Key, KvObject> changes) {}
+    record Part(long revision, SlotRange slots, Map<Key, KvObject> changes) {
+
+        /** The key of the mark that its commit puts; null if it clears nothing. */
+        @Nullable
+        Key mark() {
+            return changes.keySet().stream()
+                    .filter(ClearMarks::isRecord)
+                    .findAny()
+                    .orElse(null);
+        }
+    }
 
     static final class Transaction {
         final AttemptId id;
@@ -112,8 +123,9 @@ final class DecidedRounds {
         } else if (key.bytes()[0] != JournalRecords.REPLY) {
             var in = new WireReader(value.value());
             Transaction transaction = transactions.computeIfAbsent(AttemptId.read(in), Transaction::new);
-            if (key.bytes()[0] == JournalRecords.INTENT) {
-                transaction.parts.computeIfAbsent(key.slot(), _ -> new Part(value.hlc(), Changes.read(in)));
+            if (key.bytes()[0] != JournalRecords.DECISION) {
+                SlotRange own = ClearMarks.isIntent(key) ? slots : SlotRange.ofSlot(key.slot());
+                transaction.parts.computeIfAbsent(own.first(), _ -> new Part(value.hlc(), own, Changes.read(in)));
             } else if (transaction.decisionRevision == 0) {
                 transaction.decisionRevision = value.hlc();
                 transaction.decidedUs = world.schedule().nowUs();
@@ -212,7 +224,16 @@ final class DecidedRounds {
     }
 
     /** The revision by which the participant had applied all of a committed part; the largest long until then. */
-    long appliedRevision(Part part) {
+    long appliedRevision(Part part, SlotRange slots) {
+        Key mark = part.mark();
+        if (mark != null) {
+            return covering(slots)
+                    .flatMap(shard -> shard.markedBuckets.tailMap(part.revision).entrySet().stream())
+                    .filter(each -> each.getValue() == ClearMarks.bucketOf(mark))
+                    .mapToLong(Map.Entry::getKey)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+        }
         long last = 0;
         for (var change : part.changes.entrySet()) {
             Long next = StagedChange.isCommit(new StoredObject(change.getKey(), change.getValue()))
@@ -224,8 +245,18 @@ final class DecidedRounds {
     }
 
     /** The objects that a committed part gives its keys, at any revision. Its intent lacks the large ones. */
-    Map<Key, KvObject> resultOf(Part part) {
+    Map<Key, KvObject> resultOf(Part part, SlotRange slots) {
         Map<Key, KvObject> result = new LinkedHashMap<>();
+        Key mark = part.mark();
+        if (mark != null) {
+            int bucket = ClearMarks.bucketOf(mark);
+            ClearMarks marks = ClearMarks.NONE.with(bucket, part.revision);
+            keysIn(slots).filter(key -> Key.covers(bucket, key.bucket())).forEach(key -> {
+                var state = statesOf(key).floorEntry(part.revision);
+                result.put(key, state == null ? KvObject.ABSENT : marks.shown(key, state.getValue()));
+            });
+            return result;
+        }
         part.changes.forEach((key, object) -> {
             if (StagedChange.isCommit(new StoredObject(key, object))) {
                 long revision = stagedRevisions.getOrDefault(key, 0L);

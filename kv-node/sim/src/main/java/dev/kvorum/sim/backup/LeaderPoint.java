@@ -89,11 +89,10 @@ final class LeaderPoint {
             }
             for (DecidedRounds.Transaction transaction : rounds.transactions()) {
                 if (transaction.decisionRevision != 0) {
-                    transaction
-                            .parts
-                            .subMap(slots.first(), slots.end())
-                            .values()
-                            .forEach(part -> commits.add(new Commit(transaction, part, rounds.appliedRevision(part))));
+                    transaction.parts.values().stream()
+                            .filter(part -> part.slots().overlaps(slots))
+                            .forEach(part ->
+                                    commits.add(new Commit(transaction, part, rounds.appliedRevision(part, slots))));
                 }
             }
         }
@@ -134,7 +133,7 @@ final class LeaderPoint {
                     (commit.appliedRevision <= time ? applied : open).add(number);
                     continue;
                 }
-                Map<Key, KvObject> result = rounds.resultOf(commit.part);
+                Map<Key, KvObject> result = rounds.resultOf(commit.part, slots);
                 if (Collections.disjoint(result.keySet(), wrong)) {
                     open.add(number);
                 }
@@ -181,7 +180,7 @@ final class LeaderPoint {
         private void noteTransactions(long firstTime, long lastTime) {
             for (int number = 0; number < commits.size(); number++) {
                 Commit commit = commits.get(number);
-                int slot = commit.part.changes().keySet().iterator().next().slot();
+                int slot = Math.max(slots.first(), commit.part.slots().first());
                 if (!mayBeOpen.contains(number)) {
                     present.put(commit.transaction.id, slot);
                 } else if (!mayBeApplied.contains(number)) {

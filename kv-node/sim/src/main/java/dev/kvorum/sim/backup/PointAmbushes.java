@@ -220,7 +220,7 @@ final class PointAmbushes {
             case ReplicationMessage.Forward forward
             when forward.request().operation() instanceof Operation.Participate(TransactionMessage.Commit _) ->
                 delaysPerMille;
-            case ReplicationMessage.Forwarded(long _, ClientReply.Participated reply, var _)
+            case ReplicationMessage.Forwarded(long _, ClientReply.Participated reply, var _, var _)
             when reply.answer() instanceof TransactionAnswer.Done -> delaysPerMille / 4;
             default -> 0;
         };

@@ -387,6 +387,7 @@ final class PointChecker {
             }
         });
         new LeaderPoint(rounds, led, attempt.beganUs, attempt.timedUs, deadMs).check(promisedShards());
+        backups.points.accept(led);
         truth.transactions().requireWholeWithReads(attempt.beganUs, result.objects());
         truth.quorum()
                 .check(

@@ -74,6 +74,10 @@ public final class ClearClients {
     private final long maxScanUs;
 
     private final int clearsPerMille;
+
+    /** Null below feature level 23. */
+    private final @Nullable WholeClients whole;
+
     private int numbers;
     private int openClearings;
     private boolean isStopped;
@@ -87,16 +91,25 @@ public final class ClearClients {
         this.dice = dice;
         this.maxScanUs = dice.of(0, 50_000, 1_000_000, 1_000_000);
         this.clearsPerMille = dice.of(15, 40, 100);
+        this.whole = world.healing().has(Feature.DATABASE_LOCKS)
+                ? new WholeClients(counts, world, excusedUntilUs, dice.split())
+                : null;
     }
 
     /** Must follow {@link CountClients#begin}. */
     public void begin() {
         counts.databases.forEach(database -> new Writer(database).goOn());
         readOn();
+        if (whole != null) {
+            whole.begin(database -> clear(database, SlotRange.ALL, nowUs()));
+        }
     }
 
     public void stop() {
         isStopped = true;
+        if (whole != null) {
+            whole.stop();
+        }
     }
 
     public long delayUs(ReplicationEffect.Scan scan) {
@@ -115,6 +128,11 @@ public final class ClearClients {
     }
 
     private void clear(int bucket, SlotRange within, long sinceUs) {
+        if (whole != null && !Key.hasSlot(bucket)) {
+            openClearings++;
+            whole.clear(bucket, () -> openClearings--);
+            return;
+        }
         Ring ring = world.decisions().newest().ring();
         List<SlotRange> shards = Key.hasSlot(bucket)
                 ? List.of(Key.slotsOf(bucket))
@@ -304,6 +322,15 @@ public final class ClearClients {
                 _ -> true,
                 key -> objects.getOrDefault(key, KvObject.ABSENT).newest(1) != null,
                 begunUs);
+        if (whole != null) {
+            whole.onRestored("a backup", objects);
+        }
+    }
+
+    public void onPoint(Map<Key, KvObject> objects) {
+        if (whole != null) {
+            whole.onRestored("a point", objects);
+        }
     }
 
     /** It gives up a list after a write with an unknown outcome, which may still follow. */
@@ -391,6 +418,9 @@ public final class ClearClients {
                 "the hidden values are deleted with their pages (K4)",
                 200_000,
                 () -> world.answering().stream().noneMatch(node -> storesValues(node, judgesPages)));
+        if (whole != null) {
+            whole.finish(patience);
+        }
     }
 
     private static boolean leadsWithMarks(Node node) {

@@ -36,6 +36,9 @@ final class KeyLives {
         private final long sentUs;
         long answeredUs = NEVER;
 
+        /** From this time on it has no effect, although its outcome is unknown. */
+        long overUs = NEVER;
+
         private Clearing(int bucket, SlotRange slots, long sentUs) {
             this.bucket = bucket;
             this.slots = slots;
@@ -62,7 +65,7 @@ final class KeyLives {
 
     /** Whether a write that was sent at this time may have been cleared. */
     boolean mayBeCleared(Key key, long sentUs) {
-        return clearingsOf(key).anyMatch(clearing -> clearing.answeredUs >= sentUs);
+        return clearingsOf(key).anyMatch(clearing -> Math.min(clearing.answeredUs, clearing.overUs) >= sentUs);
     }
 
     private Stream<Clearing> clearingsOf(Key key) {

@@ -104,14 +104,18 @@ public final class CommitChecker {
                 message.keys().stream().filter(key -> key.slot() == id.slot()).forEach(lockedInOwnSlot::add);
                 attempt.lockingUs.add(world.schedule().nowUs());
             }
-            case TransactionMessage.Prepare prepare -> onPrepare(attempt, prepare);
+            case TransactionMessage.Survey _, TransactionMessage.LockDatabase _ -> {
+                require(!attempt.isAborted, id, "T11: %s resumes after its abort");
+                attempt.lockingUs.add(world.schedule().nowUs());
+            }
+            case TransactionMessage.Prepare prepare -> onPrepare(attempt, prepare, slot);
             case TransactionMessage.Commit _ -> require(attempt.isCommitted, id, "T6: %s commits before its decision");
             case TransactionMessage.Abort _ -> attempt.isAborted = true;
             case TransactionMessage.Ask _ -> attempt.wasAskedAbout = true;
         }
     }
 
-    private void onPrepare(Attempt attempt, TransactionMessage.Prepare prepare) {
+    private void onPrepare(Attempt attempt, TransactionMessage.Prepare prepare, int to) {
         long lagMs = GUESS_MS + (attempt.lockingUs.last() - attempt.lockingUs.first()) / 1_000;
         require(
                 Hlc.plus(prepare.time(), lagMs) > attempt.lockTimes.getOrDefault(prepare.stamp(), 0L)
@@ -120,10 +124,15 @@ public final class CommitChecker {
                 "T17: %s has run before the time of a participant");
         attempt.runTime = prepare.time();
         prepare.changes().forEach((key, object) -> {
-            slot(key.slot());
-            attempt.asked.add(key.slot());
+            slot(slotOf(key, to));
+            attempt.asked.add(slotOf(key, to));
             preparedObjects.computeIfAbsent(key, _ -> new ArrayList<>()).add(object);
         });
+    }
+
+    /** The intent to clear a database belongs to all slots of the shard to which it goes. */
+    private static int slotOf(Key key, int to) {
+        return ClearMarks.isRecord(key) ? to : key.slot();
     }
 
     /** Sees only the answers that go to other nodes. */
@@ -136,7 +145,8 @@ public final class CommitChecker {
                             forward.request().key().slot(),
                             asked,
                             world.schedule().nowUs()));
-        } else if (message instanceof ReplicationMessage.Forwarded(long id, ClientReply.Participated reply, var _)) {
+        } else if (message
+                instanceof ReplicationMessage.Forwarded(long id, ClientReply.Participated reply, var _, var _)) {
             onAnswer(Objects.requireNonNull(questions.get(new Question(to, id))), reply.answer());
         } else if (message instanceof ReplicationMessage.Forward write && world.isCrossSlot()) {
             routedSlots.put(
@@ -165,7 +175,7 @@ public final class CommitChecker {
             case TransactionMessage.Prepare prepare
             when answer instanceof TransactionAnswer.Done -> {
                 require(
-                        prepare.keys().stream().allMatch(key -> attempt.prepared.contains(key.slot()))
+                        prepare.keys().stream().allMatch(key -> attempt.prepared.contains(slotOf(key, asked.slot)))
                                 || attempt.isAborted
                                 || attempt.wasAskedAbout,
                         id,
@@ -224,14 +234,14 @@ public final class CommitChecker {
         slot.intents.clear();
         slot.decisions.clear();
         for (var stored : journal.objects()) {
-            boolean isRecord = stored.key().slot() == number
+            boolean isRecord = (stored.key().slot() == number || ClearMarks.isIntent(stored.key()))
                     && JournalRecords.isRecord(stored.key())
                     && stored.key().bytes()[0] != JournalRecords.REPLY
                     && !ClearMarks.isRecord(stored.key());
             Sibling value = isRecord ? stored.object().newest(0) : null;
             if (value != null) {
                 AttemptId id = AttemptId.read(new WireReader(value.value()));
-                (stored.key().bytes()[0] == JournalRecords.INTENT ? slot.intents : slot.decisions).add(id);
+                (stored.key().bytes()[0] == JournalRecords.DECISION ? slot.decisions : slot.intents).add(id);
                 require(journal.time() > attempt(id).runTime, id, "T17: %s is stored before the time of its run");
             }
         }

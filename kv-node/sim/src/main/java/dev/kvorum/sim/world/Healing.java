@@ -143,7 +143,9 @@ public record Healing(
                 || flaws.area() == WorldSettings.Area.LEADER
                 || flaws.area() == WorldSettings.Area.TRANSACTIONS
                 || flaws.area() == WorldSettings.Area.DATABASES;
-        boolean needsIt = flaws.area() == WorldSettings.Area.AGREEMENT || flaws.area() == WorldSettings.Area.LISTINGS;
+        boolean needsIt = flaws.area() == WorldSettings.Area.AGREEMENT
+                || flaws.area() == WorldSettings.Area.LISTINGS
+                || flaws.area() == WorldSettings.Area.WHOLE;
         boolean agrees = isDrawn ? dice.chance(800) : needsIt;
         EnumSet<Feature> drawn = features.clone();
         drawn.remove(Feature.SLOT_AGREEMENT);
@@ -210,6 +212,13 @@ public record Healing(
         EnumSet<Feature> more = features.clone();
         more.addAll(List.of(Feature.CLEARING, Feature.LISTING_ACROSS_SLOTS));
         return new Healing(more, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, Feature.KNOWN_LEVEL);
+    }
+
+    /** Clients clear shard by shard, and only transactions carry the change log's intervals. */
+    public Healing withoutOneMoment() {
+        EnumSet<Feature> fewer = features.clone();
+        fewer.removeAll(List.of(Feature.DATABASE_LOCKS, Feature.ORDERED_POINTS));
+        return new Healing(fewer, limits, sloppy, streamsFrom, agreementFromMs, leaderBucket, leastLevel);
     }
 
     public Healing withSlowStart() {

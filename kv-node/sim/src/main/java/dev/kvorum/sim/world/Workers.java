@@ -6,6 +6,7 @@ import dev.kvorum.core.leader.transaction.RangeScan;
 import dev.kvorum.core.redis.Scratch;
 import dev.kvorum.core.redis.Scripts;
 import dev.kvorum.core.ring.Key;
+import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.sim.engine.Action;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +89,45 @@ final class Workers implements WorkerTask.Worker, NodeMemory {
             }
         }
         return !node.disk().failsRead();
+    }
+
+    @Override
+    public WorkerTask.Pin pin(SlotRange slots) {
+        return new Pinned(node.disk().visible().of(slots));
+    }
+
+    private final class Pinned implements WorkerTask.Pin {
+        private final SortedMap<Key, byte[]> objects;
+        private boolean isClosed;
+
+        Pinned(SortedMap<Key, byte[]> objects) {
+            this.objects = objects;
+        }
+
+        @Override
+        public @Nullable KvObject read(Key key) {
+            byte[] object = objects.get(key);
+            return fails() ? null : object == null ? KvObject.ABSENT : KvObject.decode(object);
+        }
+
+        @Override
+        public boolean list(int slot, Key from, BiPredicate<Key, KvObject> visitor) {
+            var _ = objects.entrySet().stream()
+                    .filter(each ->
+                            each.getKey().slot() == slot && each.getKey().bucket() == from.bucket())
+                    .filter(each -> Arrays.compareUnsigned(each.getKey().bytes(), from.bytes()) >= 0)
+                    .allMatch(each -> visitor.test(each.getKey(), KvObject.decode(each.getValue())));
+            return !fails();
+        }
+
+        private boolean fails() {
+            return isClosed || node.disk().failsRead();
+        }
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
     }
 
     @Override

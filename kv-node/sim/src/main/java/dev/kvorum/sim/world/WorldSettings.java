@@ -86,6 +86,7 @@ public record WorldSettings(
         COPIES,
         BUSY,
         POINTS,
+        WHOLE,
         OTHER
     }
 

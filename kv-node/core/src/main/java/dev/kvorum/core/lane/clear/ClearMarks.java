@@ -20,6 +20,9 @@ public final class ClearMarks {
     /** The first byte in the name of a mark's record. It follows the kinds of the journal's other records. */
     private static final int RECORD = 4;
 
+    /** The same for the intent to put a mark. */
+    public static final int INTENT = 5;
+
     private static final int NAME_BYTES = 16;
 
     /** No client's value has this expiry, because a leader stores one that has passed as a deletion. */
@@ -40,6 +43,10 @@ public final class ClearMarks {
 
     public static boolean isRecord(Key key) {
         return key.isHidden() && key.bytes().length == NAME_BYTES && key.bytes()[0] == RECORD;
+    }
+
+    public static boolean isIntent(Key key) {
+        return key.isHidden() && key.bytes().length == NAME_BYTES && key.bytes()[0] == INTENT;
     }
 
     public static int bucketOf(Key record) {

@@ -4,6 +4,7 @@ import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.log.Deletions;
 import dev.kvorum.core.lane.log.LogNews;
 import dev.kvorum.core.lane.log.LogOrder;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -46,6 +47,7 @@ public final class ChangeRecorder {
 
     private final List<SlotRange> complete = new ArrayList<>();
     private LogOrder order = LogOrder.NONE;
+    private @Nullable Pulse pulse;
     private long open;
 
     /** The node has been told that it has all records up to this interval, so later ones go into the next. */
@@ -65,7 +67,28 @@ public final class ChangeRecorder {
 
     /** Another node has opened this interval. */
     public void follow(long interval) {
-        open = Math.max(open, interval);
+        if (interval > open) {
+            open = interval;
+            if (pulse != null) {
+                pulse.onOpened(here.lane.number(), interval);
+            }
+        }
+    }
+
+    public void share(Pulse ofNode) {
+        pulse = ofNode;
+    }
+
+    /** Rule P11: the client of a new request may have got its last reply from any lane of this node. */
+    public void followOtherLanes() {
+        if (pulse != null && here.hasRing() && here.table().has(Feature.ORDERED_POINTS)) {
+            follow(pulse.openInterval());
+        }
+    }
+
+    /** Rule P11: what a forwarded request or its reply carries. */
+    public long carried() {
+        return open != 0 && here.hasRing() && here.table().has(Feature.ORDERED_POINTS) ? open : 0;
     }
 
     /** 0 while nothing is recorded. */

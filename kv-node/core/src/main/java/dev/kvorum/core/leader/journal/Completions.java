@@ -289,7 +289,7 @@ public final class Completions {
     }
 
     private Verdict answer(Inquiry inquiry, @Nullable ClientReply reply) {
-        return new Verdict(inquiry.id(), inquiry.asker(), leadership.term, reply);
+        return new Verdict(inquiry.id(), inquiry.asker(), leadership.term, reply, leadership.here.recorder.carried());
     }
 
     private Failed unknown() {

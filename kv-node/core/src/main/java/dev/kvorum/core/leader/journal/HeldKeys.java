@@ -109,6 +109,11 @@ public final class HeldKeys {
                 .toList();
     }
 
+    /** Whether the store may lack the newest object of such a key. */
+    public boolean hasUnpublished(Predicate<Key> which) {
+        return held.values().stream().anyMatch(one -> one.round != 0 && which.test(one.key));
+    }
+
     /** Waits for a pinned key that has no object yet. Returns the size of the newest object that was found so far. */
     public int await(Held one, Waiter waiter) {
         Load load = load(one);

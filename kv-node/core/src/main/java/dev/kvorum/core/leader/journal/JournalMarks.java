@@ -16,7 +16,7 @@ import java.util.TreeMap;
 public final class JournalMarks {
     private static final int TRIM_EVERY_MS = 500;
 
-    private record Undecided(long round, int bucket, long revision) {}
+    private record Undecided(long round, int bucket, long revision, long decidedIn) {}
 
     private final Leadership leadership;
     private final Rounds rounds;
@@ -72,6 +72,11 @@ public final class JournalMarks {
 
     /** Hides all present values with this bucket number, from the next round on. */
     public void put(int bucket) {
+        put(bucket, Long.MAX_VALUE);
+    }
+
+    /** The same for a transaction that was decided in this interval of the change log. */
+    public void put(int bucket, long decidedIn) {
         Key key = ClearMarks.recordOf(bucket);
         if (recorded.containsKey(bucket)) {
             records.delete(key);
@@ -80,7 +85,8 @@ public final class JournalMarks {
         round = rounds.want();
         recorded.put(bucket, mark.highestHlc());
         latest = latest.with(bucket, mark.highestHlc());
-        undecided.add(new Undecided(round, bucket, mark.highestHlc()));
+        undecided.add(new Undecided(round, bucket, mark.highestHlc(), decidedIn));
+        log.onMarkCommitted(decidedIn, bucket, mark.highestHlc());
     }
 
     /** Called before anything of the round is answered or published. */
@@ -95,6 +101,7 @@ public final class JournalMarks {
         while (!undecided.isEmpty() && undecided.element().round <= number) {
             Undecided mark = undecided.remove();
             decided = decided.with(mark.bucket, mark.revision);
+            log.onFlush(Math.min(decidedRound.interval, mark.decidedIn), mark.bucket);
             log.onMark(decidedRound, mark.bucket, mark.revision);
             listeners.forEach(each -> each.onCleared(leadership.shard, mark.bucket));
         }

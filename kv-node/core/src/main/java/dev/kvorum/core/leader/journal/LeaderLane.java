@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +84,11 @@ public final class LeaderLane {
 
     /** Reads a scratch file on a worker thread. The lane then gets the result, or null if the file has failed. */
     public <T> void onScratch(Supplier<T> read, Consumer<@Nullable T> then) {
+        briefly(_ -> read.get(), then);
+    }
+
+    /** The same for any {@linkplain WorkerTask#isBrief brief} work. */
+    public <T> void briefly(Function<WorkerTask.Worker, T> work, Consumer<@Nullable T> then) {
         var task = new WorkerTask() {
             @Nullable
             T result;
@@ -90,7 +96,7 @@ public final class LeaderLane {
             @Override
             public void run(Worker worker) {
                 try {
-                    result = read.get();
+                    result = work.apply(worker);
                 } catch (UncheckedIOException _) {
                     result = null;
                 }

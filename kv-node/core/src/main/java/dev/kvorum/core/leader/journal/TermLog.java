@@ -115,10 +115,17 @@ public final class TermLog {
         }
     }
 
+    /** Like {@link #onCommitted}, for a mark. */
+    void onMarkCommitted(long interval, int bucket, long revision) {
+        var mark = new LoggedMark(bucket, leadership.slots, revision);
+        onCommitted(interval, new StoredObject(mark.key(), mark.object()));
+    }
+
+    void onFlush(long interval, int bucket) {
+        recorder.recordFlush(interval, bucket);
+    }
+
     void onMark(Round round, int bucket, long revision) {
-        if (round.number > 1) {
-            recorder.recordFlush(round.interval, bucket);
-        }
         var mark = new LoggedMark(bucket, leadership.slots, revision);
         marks.put(bucket, mark);
         markedInterval = intervalOf(round);

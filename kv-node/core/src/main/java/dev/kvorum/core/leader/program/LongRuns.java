@@ -237,6 +237,15 @@ public final class LongRuns {
                 .anyMatch(each -> each.getValue().run != null && each.getKey().bucket == Key.baseOf(bucket));
     }
 
+    /** Whether a program or staged change in the bucket of this number has had its slot for long. */
+    public boolean isLongIn(int bucket) {
+        return locks.entrySet().stream()
+                .filter(each -> each.getKey().bucket == Key.baseOf(bucket))
+                .map(Map.Entry::getValue)
+                .anyMatch(lock ->
+                        (lock.run != null || lock.publication != null) && here.nowMs() - lock.sinceMs >= LONG_MS);
+    }
+
     /** Whether rule 7 has ended for all these slots. If not, this hurries it (rule 26). */
     public boolean hasCaughtUp(Key inBucket, SlotRange slots) {
         return listings.hasCaughtUp(inBucket, slots);

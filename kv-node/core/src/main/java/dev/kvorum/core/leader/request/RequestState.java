@@ -25,7 +25,7 @@ public enum RequestState {
     RANGE_LOCK,
     /** It waits for the term's first round (rule 3). */
     ELECTION,
-    /** It is a write that has not begun, and waits until an export has fixed its moment. */
+    /** It is a write that has not begun, and waits until a backup or an export has fixed its moment. */
     HELD,
     /** It will run again when the journal has room. */
     ROOM,

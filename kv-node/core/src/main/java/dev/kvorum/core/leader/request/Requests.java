@@ -17,6 +17,7 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All requests of one leader, in one queue for each state. It loads their keys, frees those of requests that have timed
@@ -39,14 +40,12 @@ public final class Requests {
     /** A request that has loaded more keeps its further objects in their compact form. */
     private static final int COMPACT_FROM_BYTES = 2 << 20;
 
-    private static final int NO_BUCKET = -1;
-
     public final ShardJournal journal;
 
     private final LaneState here;
     private final Runner runner;
     private final Map<RequestState, SequencedSet<LeaderRequest>> queues = new EnumMap<>(RequestState.class);
-    private int heldBucket = NO_BUCKET;
+    private @Nullable Predicate<Key> held;
 
     public Requests(ShardJournal journal, Runner runner) {
         this.journal = journal;
@@ -70,25 +69,24 @@ public final class Requests {
 
     /** A write also stays behind those that were released and have not run yet. */
     private boolean isHeld(LeaderRequest job) {
-        boolean isBehindOthers = heldBucket == NO_BUCKET && has(RequestState.HELD);
-        return (isBehindOthers || job.key().baseBucket() == heldBucket)
+        return (held == null ? has(RequestState.HELD) : held.test(job.key()))
                 && !job.isFromLeader()
                 && !job.operation().onlyReads();
     }
 
-    public void holdWrites(int bucket) {
-        heldBucket = bucket;
+    public void holdWrites(Predicate<Key> which) {
+        held = which;
     }
 
     public void releaseWrites() {
-        heldBucket = NO_BUCKET;
+        held = null;
         if (has(RequestState.HELD)) {
             journal.leadership.becomeDue();
         }
     }
 
     public void runReleased() {
-        if (heldBucket == NO_BUCKET) {
+        if (held == null) {
             forEach(RequestState.HELD, this::run);
         }
     }

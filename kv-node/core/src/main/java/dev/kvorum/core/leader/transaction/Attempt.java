@@ -50,10 +50,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** One try of a {@link Convoy}: it locks and runs until it lacks nothing, and then begins its {@link Vote}. */
-final class Attempt {
-
-    static final Failed CLOSED =
-            Failed.notApplied(ErrorCode.OVERLOADED, "a backup has paused the transactions across slots: try again");
+final class Attempt implements Try {
 
     private static final Failed TOO_MANY_RUNS = Failed.notApplied(
             ErrorCode.OVERLOADED,
@@ -102,7 +99,7 @@ final class Attempt {
     /** So many runs may only descend a tree. */
     private static final int RUNS_BEFORE_READ_AHEAD = 3;
 
-    final AttemptId id;
+    private final AttemptId id;
     private final LockedKeys keys;
     private final Coordination coordination;
     private final LaneTransactions lane;
@@ -130,7 +127,13 @@ final class Attempt {
         this.keys = new LockedKeys(leadership, id.slot());
     }
 
-    void begin() {
+    @Override
+    public AttemptId id() {
+        return id;
+    }
+
+    @Override
+    public void begin() {
         Set<Key> named = new LinkedHashSet<>();
         for (LeaderRequest job : convoy.members) {
             ClientRequest request = job.request();
@@ -353,7 +356,7 @@ final class Attempt {
                 convoy.onUnavailable(why);
             }
         } else if (reply instanceof ClientReply.Participated it && it.answer() == Status.CLOSED) {
-            convoy.pause(CLOSED);
+            convoy.pause(Participant.CLOSED);
         } else {
             convoy.obstacle = LOCKS_LOST;
             convoy.restart();
@@ -361,7 +364,8 @@ final class Attempt {
     }
 
     /** A participant that misses the message asks. */
-    void abort() {
+    @Override
+    public void abort() {
         isAborted = true;
         if (run != null) {
             run.kill();
@@ -510,7 +514,7 @@ final class Attempt {
             } else if (!convoy.isWhole() || (kept != null && kept.hasEnded)) {
                 convoy.restart();
             } else if (participant.isClosed()) {
-                convoy.pause(CLOSED);
+                convoy.pause(Participant.CLOSED);
             } else {
                 switch (journal.offer(this)) {
                     case ShardJournal.Accepted _ -> convoy.onCommitted(journal.want());

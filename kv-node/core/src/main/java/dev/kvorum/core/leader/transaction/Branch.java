@@ -8,6 +8,7 @@ import dev.kvorum.core.ring.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ final class Branch {
 
     /** The filters whose ranges it has locked. */
     final List<KeyFilter> ranges = new ArrayList<>(0);
+
+    /** The number whose keys it has locked to clear them, if it has. */
+    OptionalInt cleared = OptionalInt.empty();
 
     final List<Intent> intents = new ArrayList<>(0);
 
@@ -50,6 +54,12 @@ final class Branch {
 
     /** Whether the attempt needs no further lock anywhere, so that waiting for it cannot deadlock. */
     boolean hasAllLocks;
+
+    /** Whether its locks cover a whole database, so that many wait for them. */
+    boolean isWhole;
+
+    /** Whether it has asked for the flush that a count or a pin needs. */
+    boolean hasFlushed;
 
     boolean isAskedToVote;
     boolean hasEnded;
@@ -82,6 +92,12 @@ final class Branch {
 
     boolean hasInRange(Key key) {
         return !ranges.isEmpty() && ranges.stream().anyMatch(range -> range.hasInRange(key));
+    }
+
+    /** Whether it clears any of the keys with this number, which may cover all databases. */
+    boolean clearsIn(int bucket) {
+        return cleared.isPresent()
+                && (Key.covers(cleared.getAsInt(), bucket) || Key.covers(bucket, cleared.getAsInt()));
     }
 
     boolean isYoungerThan(long otherAgeMs, long otherNumber) {

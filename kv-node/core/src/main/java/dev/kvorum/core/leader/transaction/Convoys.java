@@ -14,6 +14,7 @@ import dev.kvorum.core.request.ClientReply.Failed;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.WholeCommand;
 import dev.kvorum.core.ring.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -105,6 +106,9 @@ final class Convoys {
     }
 
     private static Key queueOf(LeaderRequest job) {
+        if (WholeCommand.of(job.operation()) != null) {
+            return job.key().hidden(job.key().bytes());
+        }
         return job.operation().onlyReads() ? job.key().hidden(READS) : job.key();
     }
 
@@ -213,7 +217,7 @@ final class Convoys {
      * Requests across slots that share their locks and their commit. It makes one {@link Attempt} after another, and
      * keeps what they have in common: the age, the deadlines, and the memory, which the first member pays for.
      */
-    final class Convoy implements ConvoyMemory.Holder {
+    final class Convoy implements ConvoyMemory.Holder, WholeAttempt.Owner {
 
         /** A run on the event loop may keep so much. */
         private static final int BRIEF_BYTES = 2 << 20;
@@ -260,7 +264,7 @@ final class Convoys {
         /** What the members are told if their time runs out. */
         Failed obstacle = SLOW_SHARDS;
 
-        private @Nullable Attempt attempt;
+        private @Nullable Try attempt;
         private int attempts;
         private long beginsAtMs;
 
@@ -299,7 +303,7 @@ final class Convoys {
             if (members.isEmpty()) {
                 end();
             } else if (!sharesLocks && coordination.participant().isClosed()) {
-                obstacle = Attempt.CLOSED;
+                obstacle = Participant.CLOSED;
             } else if (!lane.convoyMemory.hold(this, lockedBytes)) {
                 obstacle = TOO_MANY;
                 members.forEach(LeaderRequest::releaseMemory);
@@ -309,14 +313,18 @@ final class Convoys {
             } else {
                 lane.counts.restarts += attempts > 0 ? 1 : 0;
                 attempts++;
-                attempt = new Attempt(coordination, this, new AttemptId(first.slot(), here.session(), here.nextId()));
-                running.put(attempt.id, this);
+                var id = new AttemptId(first.slot(), here.session(), here.nextId());
+                attempt = WholeCommand.of(members.getFirst().operation()) == null
+                        ? new Attempt(coordination, this, id)
+                        : new WholeAttempt(coordination, this, members, id);
+                running.put(id, this);
                 attempt.begin();
             }
         }
 
         /** Whether all members still wait. One that was told of a failure must have no effect. */
-        boolean isWhole() {
+        @Override
+        public boolean isWhole() {
             members.forEach(LeaderRequest::checkTicket);
             members.forEach(LeaderRequest::checkClient);
             return members.stream().noneMatch(LeaderRequest::isAnswered);
@@ -350,7 +358,8 @@ final class Convoys {
             }
         }
 
-        void fail(Failed why) {
+        @Override
+        public void fail(Failed why) {
             abort();
             if (members.size() > 1) {
                 split(this);
@@ -362,7 +371,7 @@ final class Convoys {
 
         private void abort() {
             if (attempt != null) {
-                running.remove(attempt.id);
+                running.remove(attempt.id());
                 attempt.abort();
                 attempt = null;
             }
@@ -406,7 +415,7 @@ final class Convoys {
 
         /** Hands the results to the members, just before they are answered or journaled. */
         void onVoted(ConvoyRun run, int slots) {
-            running.remove(Objects.requireNonNull(attempt).id);
+            onVoted();
             for (int at = 0; at < members.size(); at++) {
                 LeaderRequest job = members.get(at);
                 job.onRun(run.results.get(at).reply(), run.results.get(at).expired());
@@ -414,18 +423,35 @@ final class Convoys {
             }
         }
 
-        void awaitRoom(Runnable offerAgain) {
+        @Override
+        public void onVoted() {
+            running.remove(Objects.requireNonNull(attempt).id());
+        }
+
+        @Override
+        public void rest(Failed why, long restMs, int patienceMs) {
+            pause(why);
+            beginsAtMs += restMs;
+            if (members.getFirst().prolongedMs() < patienceMs) {
+                behindLongUntilMs = beginsAtMs + BEHIND_LONG_MS;
+            }
+        }
+
+        @Override
+        public void awaitRoom(Runnable offerAgain) {
             waitingForRoom.add(offerAgain);
         }
 
         /** The next convoy could get no locks before this round is decided, and grows meanwhile. */
-        void onCommitted(long round) {
+        @Override
+        public void onCommitted(long round) {
             active.remove(this);
             lane.convoyMemory.onEnded(this);
             committed.add(new Committed(this, round));
         }
 
-        void end() {
+        @Override
+        public void end() {
             active.remove(this);
             lane.convoyMemory.onEnded(this);
             if (headsQueue) {

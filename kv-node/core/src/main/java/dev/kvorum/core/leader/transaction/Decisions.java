@@ -11,19 +11,24 @@ import dev.kvorum.core.request.TransactionAnswer.Done;
 import dev.kvorum.core.request.TransactionMessage.Commit;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
+import dev.kvorum.core.ring.Slots;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * The attempts that have committed in one leader's slots, until all participants have applied them (rules T6, T9 and
- * T10). A decision is stored as the attempt's id, and two bytes for each slot with an intent.
+ * T10). A decision is stored as the attempt's id, and two bytes for each slot with an intent. One without slots
+ * clears a database, and concerns all.
  */
 final class Decisions {
 
@@ -82,22 +87,25 @@ final class Decisions {
         WireWriter value = attempt.write(new WireWriter());
         slots.forEach(value::putShort);
         journal.records.put(key, value.toBytes());
-        add(attempt, key).slots.addAll(slots);
+        add(attempt, key, slots);
     }
 
     void adopt(Key key, WireReader value) {
-        Decision decision = add(AttemptId.read(value), key);
+        AttemptId attempt = AttemptId.read(value);
+        List<Integer> slots = new ArrayList<>();
         while (value.remaining() > 0) {
-            decision.slots.add(value.getShort());
+            slots.add(value.getShort());
         }
+        add(attempt, key, slots);
     }
 
-    private Decision add(AttemptId attempt, Key key) {
+    private void add(AttemptId attempt, Key key, Collection<Integer> slots) {
         var decision = new Decision(attempt, key, journal.want());
+        decision.slots.addAll(
+                slots.isEmpty() ? IntStream.range(0, Slots.COUNT).boxed().toList() : slots);
         decision.retry.begin(here.nowMs());
         open.put(attempt, decision);
         undecided.add(decision);
-        return decision;
     }
 
     void onDecided() {

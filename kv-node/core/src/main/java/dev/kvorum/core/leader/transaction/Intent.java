@@ -1,6 +1,7 @@
 package dev.kvorum.core.leader.transaction;
 
 import dev.kvorum.core.lane.ReplicationMessage.StoredObject;
+import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.leader.journal.JournalRecords;
 import dev.kvorum.core.leader.journal.StagedChange;
 import dev.kvorum.core.request.AttemptId;
@@ -9,8 +10,10 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import dev.kvorum.core.wire.WireReader;
 import dev.kvorum.core.wire.WireWriter;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,8 +33,20 @@ record Intent(AttemptId attempt, Map<Key, KvObject> changes, List<StoredObject> 
     }
 
     Key key() {
+        Key first = changes.keySet().iterator().next();
         return JournalRecords.key(
-                JournalRecords.INTENT, changes.keySet().iterator().next(), attempt);
+                ClearMarks.isRecord(first) ? ClearMarks.INTENT : JournalRecords.INTENT, first, attempt);
+    }
+
+    /** The changes of an attempt that clears the keys with this number. They concern all slots of the shard. */
+    static Map<Key, KvObject> clearing(int bucket) {
+        return Collections.singletonMap(ClearMarks.recordOf(bucket), KvObject.ABSENT);
+    }
+
+    /** The number whose keys it clears, if it does. */
+    OptionalInt cleared() {
+        Key first = changes.keySet().iterator().next();
+        return ClearMarks.isRecord(first) ? OptionalInt.of(ClearMarks.bucketOf(first)) : OptionalInt.empty();
     }
 
     /** Null unless the changes are staged. */

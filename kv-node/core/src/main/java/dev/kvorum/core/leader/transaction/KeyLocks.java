@@ -19,6 +19,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -98,6 +99,7 @@ public final class KeyLocks {
     private final Map<Key, List<Branch>> holders = new LinkedHashMap<>(0);
     private final Map<Key, TreeSet<Waiter>> queues = new LinkedHashMap<>(0);
     private final Set<Branch> rangeHolders = new LinkedHashSet<>(0);
+    private final Set<Branch> clearers = new LinkedHashSet<>(0);
     private int wholeSlots;
     private boolean hasFreed;
 
@@ -120,7 +122,7 @@ public final class KeyLocks {
 
     /** How many keys are locked or awaited. */
     int size() {
-        return holders.size() + queues.size() + rangeHolders.size();
+        return holders.size() + queues.size() + rangeHolders.size() + clearers.size();
     }
 
     boolean hasWaiters() {
@@ -142,16 +144,23 @@ public final class KeyLocks {
     private List<Branch> keyHoldersOf(Key key) {
         List<Branch> ofKey = holders.getOrDefault(key, List.of());
         List<Branch> ofSlot = wholeSlots == 0 ? null : holders.get(wholeSlotOf(key));
-        return ofSlot == null
+        List<Branch> narrow = ofSlot == null
                 ? ofKey
                 : Stream.concat(ofSlot.stream(), ofKey.stream()).toList();
+        return clearers.isEmpty()
+                ? narrow
+                : Stream.concat(clearersOf(key.bucket()), narrow.stream()).toList();
+    }
+
+    private Stream<Branch> clearersOf(int bucket) {
+        return clearers.stream().filter(branch -> branch.clearsIn(bucket));
     }
 
     // ---- requests that stay in their slot
 
     /** Whether the key must not be seen yet. */
     public boolean hides(Key key) {
-        if (holders.isEmpty()) {
+        if (holders.isEmpty() && clearers.isEmpty()) {
             return false;
         }
         List<Branch> all = keyHoldersOf(key);
@@ -160,7 +169,7 @@ public final class KeyLocks {
 
     /** One of the keys that must not be changed yet, if any. */
     public @Nullable Key anyLocked(Collection<Key> keys) {
-        return holders.isEmpty() && rangeHolders.isEmpty()
+        return holders.isEmpty() && rangeHolders.isEmpty() && clearers.isEmpty()
                 ? null
                 : keys.stream()
                         .filter(key -> !holdersOf(key).isEmpty())
@@ -184,7 +193,10 @@ public final class KeyLocks {
                 .flatMap(lock -> lock.getValue().stream());
         Stream<Branch> ofRanges = rangeHolders.stream()
                 .filter(branch -> branch.ranges.stream().anyMatch(range -> range.touchesSlotOf(first)));
-        List<Branch> inSlot = Stream.concat(ofKeys, ofRanges).toList();
+        Stream<Branch> ofDatabases =
+                clearers.stream().filter(branch -> branch.inBucket.baseBucket() == first.baseBucket());
+        List<Branch> inSlot =
+                Stream.concat(ofKeys, Stream.concat(ofRanges, ofDatabases)).toList();
         wound(inSlot, ageMs, Long.MAX_VALUE);
         boolean isClear = inSlot.stream().allMatch(branch -> branch.hasEnded);
         if (!isClear) {
@@ -245,11 +257,28 @@ public final class KeyLocks {
 
     /** The other attempts that have locks or intents in the range, and may change its keys. */
     Stream<Branch> writersIn(KeyFilter range, Branch reader) {
-        return holders.entrySet().stream()
+        Stream<Branch> ofKeys = holders.entrySet().stream()
                 .filter(lock -> range.hasInRange(lock.getKey())
                         || (isWholeSlot(lock.getKey()) && range.touchesSlotOf(lock.getKey())))
                 .flatMap(lock -> lock.getValue().stream())
                 .filter(holder -> !holder.isShared && !holder.equals(reader));
+        return Stream.concat(ofKeys, clearersOf(range.prefixes().getFirst().bucket()));
+    }
+
+    /**
+     * Keeps everybody else from these keys, also readers (rule W3). Like a range, the lock is taken before the present
+     * holders have left.
+     */
+    void holdToClear(Branch branch, int bucket, List<Branch> present) {
+        if (clearers.add(branch)) {
+            branch.cleared = OptionalInt.of(bucket);
+            wound(present, branch.ageMs, branch.attempt.number());
+        }
+    }
+
+    /** Must be followed by {@link #release}. */
+    void releaseCleared(Branch branch) {
+        clearers.remove(branch);
     }
 
     /** Must be followed by {@link #release}, which wakes those who wait. */

@@ -1,8 +1,10 @@
 package dev.kvorum.core.leader.transaction;
 
+import dev.kvorum.core.lane.Leading;
 import dev.kvorum.core.lane.ReplicationEffect;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.lane.state.LongMap;
+import dev.kvorum.core.leader.journal.LeaderLane;
 import dev.kvorum.core.leader.journal.Leadership;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
@@ -13,6 +15,7 @@ import dev.kvorum.core.ring.Durability;
 import dev.kvorum.core.ring.Key;
 import java.util.LinkedHashSet;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -27,14 +30,19 @@ public final class LaneTransactions {
     final ConvoyMemory convoyMemory;
 
     long pinnedBytes;
+    public final Views views;
+
+    /** Set before the first step. */
+    public Leading.Counter counter = (_, _) -> OptionalLong.empty();
 
     private final LaneState here;
     private final LongMap<Consumer<ClientReply>> asked = new LongMap<>();
     private final Set<Leadership> awaitingScans = new LinkedHashSet<>(0);
     private int scans;
 
-    public LaneTransactions(LaneState here) {
-        this.here = here;
+    public LaneTransactions(LeaderLane lane) {
+        this.here = lane.here;
+        this.views = new Views(lane);
         this.convoyMemory = new ConvoyMemory(here);
     }
 

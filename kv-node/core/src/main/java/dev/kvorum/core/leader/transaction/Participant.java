@@ -30,6 +30,7 @@ import dev.kvorum.core.request.TransactionMessage.Ask;
 import dev.kvorum.core.request.TransactionMessage.Commit;
 import dev.kvorum.core.request.TransactionMessage.ListKeys;
 import dev.kvorum.core.request.TransactionMessage.Lock;
+import dev.kvorum.core.request.TransactionMessage.LockDatabase;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
 import dev.kvorum.core.request.TransactionMessage.WritePages;
 import dev.kvorum.core.ring.Key;
@@ -60,6 +61,9 @@ final class Participant {
     /** Changes are staged once the shard's intents have this size, because each election would carry them. */
     static final int MAX_JOURNAL_BYTES = 512 << 10;
 
+    static final Failed CLOSED =
+            Failed.notApplied(ErrorCode.OVERLOADED, "a backup has paused the transactions across slots: try again");
+
     final KeyLocks locks;
 
     /** The bucket numbers that wait to be cleared. */
@@ -70,6 +74,7 @@ final class Participant {
     private final Replies replies;
     private final LongRuns longRuns;
     private final RangeReads ranges;
+    final DatabaseLocks databases;
     private final ShardJournal journal;
     private final Leadership leadership;
     private final LaneState here;
@@ -90,6 +95,7 @@ final class Participant {
         this.here = leadership.here;
         this.locks = new KeyLocks(requests, longRuns, lane.counts, this::abort);
         this.ranges = new RangeReads(lane, journal, locks, longRuns);
+        this.databases = new DatabaseLocks(lane, replies, journal, locks, longRuns);
     }
 
     int size() {
@@ -156,7 +162,8 @@ final class Participant {
     /** A hidden key belongs to no database, but the lock on one may stand for a staged change in any. */
     private static boolean hasLocksIn(Branch branch, int bucket) {
         return branch.inBucket.baseBucket() == Key.baseOf(bucket)
-                && (branch.locked.stream().anyMatch(key -> key.isHidden() || Key.covers(bucket, key.bucket()))
+                && (branch.clearsIn(bucket)
+                        || branch.locked.stream().anyMatch(key -> key.isHidden() || Key.covers(bucket, key.bucket()))
                         || branch.ranges.stream()
                                 .anyMatch(range -> Key.covers(
                                         bucket, range.prefixes().getFirst().bucket())));
@@ -182,6 +189,13 @@ final class Participant {
         Branch branch = lockingBranch(job, list.lock());
         if (branch != null) {
             ranges.onList(job, branch, list);
+        }
+    }
+
+    void onLockDatabase(LeaderRequest job, LockDatabase whole) {
+        Branch branch = lockingBranch(job, whole.lock());
+        if (branch != null) {
+            databases.onLock(job, branch, whole, branchesIn(whole.bucket()));
         }
     }
 
@@ -322,6 +336,7 @@ final class Participant {
         branch.intents.add(intent);
         branch.preparedRound = journal.want();
         lane.counts.intents++;
+        intent.cleared().ifPresent(bucket -> locks.holdToClear(branch, bucket, List.of()));
         for (Key key : intent.changes().keySet()) {
             PageId page = Orphans.pageOf(key);
             if (page == null || page.isChunk()) {
@@ -360,8 +375,10 @@ final class Participant {
             if (decision.isAdopted() && branch.preparedIn < decision.interval()) {
                 journal.log.onInDoubt(decision.interval());
             }
-            // A backup waits for the round, and so does a slot with a staged change.
-            if (isClosed() || branch.intents.stream().anyMatch(intent -> intent.commitRecord() != null)) {
+            // A backup waits for the round, and so do a cleared database and a slot with a staged change.
+            if (isClosed()
+                    || branch.cleared.isPresent()
+                    || branch.intents.stream().anyMatch(intent -> intent.commitRecord() != null)) {
                 commit(job, branch);
             } else {
                 journal.withoutHurry(() -> commit(job, branch));
@@ -419,6 +436,10 @@ final class Participant {
     }
 
     private void apply(Intent intent, long revision, long decidedIn) {
+        if (intent.cleared().isPresent()) {
+            journal.marks.put(intent.cleared().getAsInt(), decidedIn);
+            return;
+        }
         Map<Key, KvObject> whole = new LinkedHashMap<>(intent.changes());
         whole.values().removeIf(Renewal::isWithheld);
         change(whole, revision, decidedIn);
@@ -457,6 +478,7 @@ final class Participant {
         if (branch != null) {
             abort(branch);
         }
+        lane.views.drop(attempt, leadership.slots);
         job.answerAtOnce(new Done(leadership.slots));
     }
 
@@ -484,6 +506,10 @@ final class Participant {
             changedRound = journal.want();
         }
         uncount(branch);
+        if (branch.isWhole && !branch.isAskedToVote) {
+            lane.views.drop(branch.attempt, leadership.slots);
+        }
+        locks.releaseCleared(branch);
         locks.releaseRanges(branch);
         locks.release(branch, _ -> true);
         branch.pinned.forEach(journal.keys::unpin);
@@ -521,7 +547,7 @@ final class Participant {
                         branch.inBucket,
                         branch.attempt.slot(),
                         new Ask(branch.attempt),
-                        ASK_MS,
+                        branch.isWhole ? DatabaseLocks.ANSWER_MS : ASK_MS,
                         reply -> onHeard(branch, reply));
             }
         }

@@ -102,7 +102,7 @@ final class RangeReads {
             }
         }
         int firstSlot = from == null ? 0 : from.slot() + (from.isHidden() ? 1 : 0);
-        BitSet slots = occupied(slotsOf(list.filter()), firstSlot);
+        BitSet slots = occupied(here, slotsOf(list.filter()), firstSlot);
         var scan = new RangeScan(list.filter(), from, Hlc.millis(from == null ? time : list.time()), held, slots);
         scan.marks = journal.marks.latest();
         if (slots.isEmpty()) {
@@ -119,7 +119,7 @@ final class RangeReads {
     }
 
     /** A slot without objects has the hash 0, and needs no seek. */
-    private BitSet occupied(SlotRange range, int firstSlot) {
+    static BitSet occupied(LaneState here, SlotRange range, int firstSlot) {
         BitSet slots = new BitSet();
         for (int slot = Math.max(range.first(), firstSlot); slot < range.end(); slot++) {
             slots.set(slot, !here.hashes.has(slot, 0));

@@ -73,6 +73,10 @@ public final class RangeScan implements WorkerTask {
 
     @Override
     public void run(Worker worker) {
+        read(worker);
+    }
+
+    void read(Reader worker) {
         for (int slot = slots.nextSetBit(0); slot >= 0 && !isOver(); slot = slots.nextSetBit(slot + 1)) {
             for (Key prefix : filter.prefixes()) {
                 Key first = from != null && from.slot() == slot && isBefore(prefix, from) ? from : prefix;

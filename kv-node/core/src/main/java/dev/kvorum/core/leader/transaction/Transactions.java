@@ -2,6 +2,7 @@ package dev.kvorum.core.leader.transaction;
 
 import dev.kvorum.core.command.Programs;
 import dev.kvorum.core.lane.Leading;
+import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.lane.state.LaneState;
 import dev.kvorum.core.leader.journal.JournalRecords;
 import dev.kvorum.core.leader.program.LongRuns;
@@ -18,8 +19,11 @@ import dev.kvorum.core.request.TransactionMessage.Ask;
 import dev.kvorum.core.request.TransactionMessage.Commit;
 import dev.kvorum.core.request.TransactionMessage.ListKeys;
 import dev.kvorum.core.request.TransactionMessage.Lock;
+import dev.kvorum.core.request.TransactionMessage.LockDatabase;
 import dev.kvorum.core.request.TransactionMessage.Prepare;
+import dev.kvorum.core.request.TransactionMessage.Survey;
 import dev.kvorum.core.request.TransactionMessage.WritePages;
+import dev.kvorum.core.request.WholeCommand;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.wire.WireReader;
 import java.util.List;
@@ -85,8 +89,13 @@ public final class Transactions {
         participant.heldUp = buckets;
     }
 
+    /** Whether long programs in this key's bucket must not begin, because a series of them would starve a command. */
+    public boolean awaitsDatabaseOf(Key key) {
+        return participant.databases.isAwaited(key);
+    }
+
     public void adopt(Key key, byte[] value) {
-        if (key.bytes()[0] == JournalRecords.INTENT) {
+        if (key.bytes()[0] == JournalRecords.INTENT || ClearMarks.isIntent(key)) {
             participant.adopt(Intent.read(new WireReader(value)));
         } else {
             decisions.adopt(key, new WireReader(value));
@@ -97,6 +106,10 @@ public final class Transactions {
     public boolean take(LeaderRequest job) {
         if (job.operation() instanceof Operation.Participate(var message)) {
             onMessage(job, message);
+            return true;
+        }
+        if (WholeCommand.of(job.operation()) != null) {
+            convoys.add(job);
             return true;
         }
         boolean crosses = job.keys.size() == 0
@@ -124,6 +137,8 @@ public final class Transactions {
         switch (message) {
             case Lock lock -> participant.onLock(job, lock);
             case ListKeys list -> participant.onList(job, list);
+            case Survey survey -> participant.databases.onSurvey(job, survey, participant.branchesIn(survey.bucket()));
+            case LockDatabase whole -> participant.onLockDatabase(job, whole);
             case WritePages write -> participant.onWritePages(job, write);
             case Prepare prepare -> participant.onPrepare(job, prepare);
             case Commit commit -> participant.onCommit(job, commit);

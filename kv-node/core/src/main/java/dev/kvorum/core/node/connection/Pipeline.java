@@ -162,6 +162,14 @@ public final class Pipeline {
         enterJoined(new Request(request, shell, sink));
     }
 
+    /** Submits the only request of a command that {@linkplain Connection#runAlone runs alone}. */
+    public void submitAlone(ClientRequest request, Consumer<ClientReply> sink) {
+        turnNs = shell.nowNs();
+        Request one = new Request(request, shell, sink).byKey();
+        one.waitsForClient = false;
+        enterAlone(one);
+    }
+
     /** Submits a request of a walk over the bucket, which {@linkplain Connection#runAlone runs alone}. */
     public void submitOfWalk(ClientRequest request, Consumer<ClientReply> sink) {
         turnNs = shell.nowNs();

@@ -211,6 +211,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
     /** Sets what the lane shares with the others of its node. Must be called before the first {@link #step}. */
     public void share(Pulse pulse) {
         links.share(pulse);
+        here.recorder.share(pulse);
     }
 
     /** Sets who decides when programs run. Must be called before the first {@link #step}. */
@@ -355,6 +356,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
 
     private void onSubmit(long requestId, ClientRequest request) {
         here.throttle.onClientWork(here.nowMs());
+        here.recorder.followOtherLanes();
         coordinator.onSubmit(requestId, request);
         here.slowStart.onClientWork();
     }
@@ -540,6 +542,7 @@ public final class LaneMachine implements Machine<ReplicationInput, ReplicationE
                 here.throttle.onClientWork(here.nowMs());
                 here.slowStart.onClientWork();
             }
+            here.recorder.follow(message.carriedInterval());
             takeMessage(from, message);
         }
 

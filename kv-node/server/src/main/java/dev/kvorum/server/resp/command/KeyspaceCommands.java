@@ -28,6 +28,7 @@ import dev.kvorum.server.resp.scan.LeaderClears;
 import dev.kvorum.server.resp.scan.LeaderCounts;
 import dev.kvorum.server.resp.scan.ScanPages;
 import dev.kvorum.server.resp.scan.VisibleKeys;
+import dev.kvorum.server.resp.scan.WholeDatabase;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
 import dev.kvorum.server.resp.wire.Reply;
@@ -129,7 +130,9 @@ final class KeyspaceCommands {
             var writable = VisibleKeys.of(bucket, Access.WRITE, user);
             Supplier<Future<Void>> clear = () -> clears.covers(writable)
                     ? new ClusterWalk(connection, node.clusterKeys(), writable).hide(clears, keyNumber)
-                    : clear(connection, databases, user);
+                    : new WholeDatabase(connection, writable)
+                            .deleteAtOnce(isOfAll ? "FLUSHALL" : "FLUSHDB")
+                            .compose(isDone -> isDone ? Future.succeededFuture() : clear(connection, databases, user));
             Supplier<Future<Reply>> flush = () -> clear.get()
                     .onFailure(_ -> connection.pipeline().onRefused(bucket.settings(), Gate.REFUSAL))
                     .map(Reply.OK);
@@ -175,6 +178,10 @@ final class KeyspaceCommands {
     private Future<Reply> countCluster(ClusterWalk walk, SlotRange slots) {
         int keyNumber = walk.visible().bucket().keyNumber();
         boolean isWhole = slots.equals(SlotRange.ALL) || slots.equals(Key.slotsOf(keyNumber));
+        var database = new WholeDatabase(walk.connection(), walk.visible());
+        if (isWhole && database.isAvailable()) {
+            return database.count(counts).map(Reply::number);
+        }
         Future<LeaderCounts.Sum> known = isWhole && counts.covers(walk.visible())
                 ? counts.exact(keyNumber)
                 : Future.succeededFuture(new LeaderCounts.Sum(0, List.of(slots)));

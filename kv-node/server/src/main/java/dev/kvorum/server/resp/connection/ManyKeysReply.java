@@ -4,9 +4,11 @@ import dev.kvorum.core.command.Bounds;
 import dev.kvorum.core.node.connection.Pipeline;
 import dev.kvorum.core.node.connection.ReplyMemory;
 import dev.kvorum.core.node.connection.Store;
+import dev.kvorum.core.node.scan.ViewReader;
 import dev.kvorum.core.overload.Gate;
 import dev.kvorum.core.redis.strings.StoredString;
 import dev.kvorum.core.redis.strings.Total;
+import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
@@ -14,10 +16,12 @@ import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.Step;
 import dev.kvorum.core.resp.Answer;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.server.door.CurrentRing;
 import dev.kvorum.server.memory.Holding;
 import dev.kvorum.server.resp.order.Portions;
+import dev.kvorum.server.resp.order.ReadsOfOneMoment;
 import dev.kvorum.server.resp.wire.EarlyArguments;
 import dev.kvorum.server.resp.wire.ErrorLines;
 import dev.kvorum.server.resp.wire.Refusal;
@@ -48,6 +52,10 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
     private static final int REPEAT_MS = 100;
     private static final byte[] BEGUN = {};
 
+    /** The parts will be read from a view, which must not count as a refusal in the metrics. */
+    private static final ClientReply PINNED =
+            new ClientReply.Ran(ClientReply.Ran.End.DONE, List.of(), Achieved.NOTHING);
+
     private final Responder responder;
     private final RespLoop loop;
     private final Pipeline pipeline;
@@ -64,7 +72,10 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
     /** For the first place of each request, the place behind its last key. Null if each key is a request. */
     private int @Nullable [] ends;
 
-    /** With {@code crossSlot}, a command of several parts is first tried as this one program. Null after that. */
+    /** Null unless the command reads a bucket that is one unit, and so must show one moment. */
+    private @Nullable ReadsOfOneMoment moment;
+
+    /** With that or {@code crossSlot}, a command of several parts is first tried as this program. Null after that. */
     private Operation.@Nullable Program whole;
 
     private boolean triesWhole;
@@ -135,10 +146,17 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
         Arrays.setAll(keys, place -> steps.get(place).key().bytes());
         Arrays.setAll(operations, place -> steps.get(place).operation());
         ends = found;
-        if (bucket.crossSlot() && found[0] < keys.length) {
+        if (operations[0].isRead()
+                && maySplitUnit()
+                && Objects.requireNonNull(loop.node().founded()).has(Feature.DATABASE_LOCKS)) {
+            var detail = readsValues() ? ViewReader.Detail.VALUES : ViewReader.Detail.EXISTENCE;
+            moment = new ReadsOfOneMoment(responder.shell, loop.views(), detail);
+        }
+        if ((moment != null || bucket.crossSlot()) && found[0] < keys.length) {
             var all = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
             Bounds limits = Bounds.wide(loop.budget().commandBytes());
-            whole = keys.length <= limits.keys() && all.sizeBytes() <= limits.changeBytes() ? all : null;
+            boolean fits = keys.length <= limits.keys() && all.sizeBytes() <= limits.changeBytes();
+            whole = fits || moment != null ? all : null;
         }
     }
 
@@ -179,7 +197,18 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
         Arrays.fill(operations, READ);
         whole = null;
         begun = keys.length;
+        release();
+    }
+
+    private void release() {
         holding.release();
+        if (moment != null) {
+            moment.close();
+        }
+    }
+
+    private Store store() {
+        return moment == null ? responder.shell : moment;
     }
 
     private boolean readsValues() {
@@ -214,7 +243,7 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
                 }
                 int from = begun;
                 begun = ends == null ? from + 1 : ends[from];
-                if (begun == from + 1) {
+                if (begun == from + 1 && moment == null) {
                     beginOne(from);
                 } else {
                     beginProgram(from, begun);
@@ -239,10 +268,11 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
         whole = null;
         triesWhole = true;
         ClientRequest request = request(program.steps().getFirst().key(), program);
-        Store store = responder.shell;
+        Store store = (all, sink) ->
+                store().submit(all, reply -> sink.accept(reply.equals(ViewReader.TOO_LARGE) ? PINNED : reply));
         pipeline.submitProgram(Pipeline.Kind.PART, request, program.keys(), store, reply -> {
             triesWhole = false;
-            if (begun == 0 && !Portions.isTooLarge(reply)) {
+            if (begun == 0 && !reply.equals(PINNED) && !Portions.isTooLarge(reply)) {
                 begun = keys.length;
                 for (int place = 0; place < keys.length; place++) {
                     hand(place);
@@ -314,7 +344,7 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
         } else if (pipeline.isStopped()) {
             sink.accept(Pipeline.STOPPED);
         } else {
-            responder.shell.submit(request, patient(request, sink));
+            store().submit(request, patient(request, sink));
         }
     }
 
@@ -330,7 +360,7 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
                     ? failed.code() == ErrorCode.OVERLOADED
                     : !mayKeep((int) (reply.heapBytes() / 2));
             if (isOverloaded && failure == null && loop.nowMs() < untilMs) {
-                loop.after(REPEAT_MS, () -> responder.shell.submit(read, repeating(read, sink, untilMs)));
+                loop.after(REPEAT_MS, () -> store().submit(read, repeating(read, sink, untilMs)));
             } else {
                 sink.accept(reply);
             }
@@ -358,7 +388,7 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
             exchange.track(inSlot, null, answer);
         }
         if (++ended == keys.length) {
-            holding.release();
+            release();
             exchange.noteIfSlow(null);
         }
         boolean fits = total != Total.VALUES || mayKeep(bytes(shown(answer)));

@@ -9,6 +9,7 @@ import dev.kvorum.server.memory.Budget;
 import dev.kvorum.server.metrics.CommandMeter;
 import dev.kvorum.server.metrics.RequestMeter;
 import dev.kvorum.server.metrics.TrackingMeter;
+import dev.kvorum.server.resp.order.OpenViews;
 import dev.kvorum.server.resp.order.Walks;
 import dev.kvorum.server.resp.wire.InputBuffer;
 import dev.kvorum.server.value.Download;
@@ -31,6 +32,7 @@ public final class RespLoop {
     private final TrackingMeter trackingMeter = new TrackingMeter();
     private final InputBuffer.Shared shared = new InputBuffer.Shared();
     private final Walks walks = new Walks(() -> config().requestTimeoutMs());
+    private final OpenViews views = new OpenViews(() -> node().leaders());
     private List<Runnable> toFlush = new ArrayList<>();
     private List<Runnable> flushing = new ArrayList<>();
     private @Nullable Context context;
@@ -92,6 +94,10 @@ public final class RespLoop {
 
     public InputBuffer.Shared shared() {
         return shared;
+    }
+
+    public OpenViews views() {
+        return views;
     }
 
     public Walks walks() {

@@ -12,9 +12,11 @@ import dev.kvorum.core.request.Achieved;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
+import dev.kvorum.core.request.KeyFilter;
 import dev.kvorum.core.request.KeyLimit;
 import dev.kvorum.core.request.Levels;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.WholeCommand;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.core.ring.Slots;
@@ -39,6 +41,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -115,19 +118,25 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     public Future<List<byte[]>> matching(byte[] pattern) {
         Glob glob = new Glob(pattern, Key.MAX_BYTES);
         Holding holding = new Holding(connection.loop().budget().clients());
-        List<byte[]> names = new ArrayList<>();
-        return each(
+        List<Key> names = new ArrayList<>();
+        Consumer<List<Key>> pages = keys ->
+                keys.stream().filter(key -> glob.matches(key.bytes())).forEach(key -> keep(key, names, holding));
+        var whole = new WholeDatabase(connection, visible);
+        Future<?> listed = whole.isAvailable()
+                ? whole.list(prefixOf(pattern), KeyFilter.sent(pattern), () -> {
+                    names.clear();
+                    holding.release();
+                    return pages;
+                })
+                : each(
                         new Wanted(visible.bucket().keyNumber(), prefixOf(pattern), START, ScanMessage.MAX_KEYS),
                         Traversal.upTo(Slots.COUNT),
                         found -> live(found).map(keys -> {
-                            keys.stream()
-                                    .map(Key::bytes)
-                                    .filter(glob::matches)
-                                    .forEach(name -> keep(name, names, holding));
+                            pages.accept(keys);
                             return true;
-                        }))
-                .andThen(ended -> holding.release())
-                .map(names);
+                        }));
+        return listed.andThen(_ -> holding.release())
+                .map(_ -> names.stream().sorted().map(Key::bytes).toList());
     }
 
     /** What all visible keys that match begin with, as far as older nodes can read it. */
@@ -137,8 +146,8 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         return plain.length > common.length ? plain : common;
     }
 
-    private static void keep(byte[] name, List<byte[]> names, Holding holding) {
-        long bytes = holding.bytes() + name.length + NAME_OVERHEAD_BYTES;
+    private static void keep(Key name, List<Key> names, Holding holding) {
+        long bytes = holding.bytes() + name.bytes().length + NAME_OVERHEAD_BYTES;
         if (bytes > MAX_NAMES_BYTES) {
             throw new Refusal("ERR value_too_large the keys take more than " + MAX_NAMES_BYTES + " bytes; use SCAN");
         }
@@ -192,11 +201,12 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
     /** Has the leaders hide the keys of this database, or of all that the number covers, and delete them later. */
     public Future<Void> hide(LeaderClears leaders, int keyNumber) {
         long startNs = System.nanoTime();
-        return connection
-                .loop()
-                .walks()
-                .runShared(keyNumber, _ -> leaders.clear(keyNumber, connection.presence()))
-                .onSuccess(_ -> noteSharedDeletions(startNs));
+        var whole = new WholeDatabase(connection, visible);
+        WholeCommand command = keyNumber == visible.bucket().keyNumber() ? WholeCommand.CLEAR : WholeCommand.CLEAR_ALL;
+        Future<Void> hidden = whole.isAvailable() && visible.bucket().crossSlot()
+                ? whole.run(command).compose(_ -> leaders.awaitMarks(keyNumber))
+                : connection.loop().walks().runShared(keyNumber, _ -> leaders.clear(keyNumber, connection.presence()));
+        return hidden.onSuccess(_ -> noteSharedDeletions(startNs));
     }
 
     /**

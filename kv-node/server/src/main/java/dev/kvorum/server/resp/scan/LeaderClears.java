@@ -51,6 +51,24 @@ public final class LeaderClears {
         return clear(keyNumber, SlotRange.ALL, Clock.nowMs(), client);
     }
 
+    /**
+     * Follows a transaction that has cleared the keys, and ends when the shards have put its marks, or have failed.
+     * Until then, {@code INFO} and reads with R = 1 could still show the keys.
+     */
+    public Future<Void> awaitMarks(int keyNumber) {
+        return Future.all(shards.shardsOf(keyNumber).stream()
+                        .map(slots -> answerTo(new WatchMessage.Flush(slots)))
+                        .toList())
+                .mapEmpty();
+    }
+
+    private Future<WatchMessage.Answer> answerTo(WatchMessage.Question question) {
+        Context loop = Objects.requireNonNull(Vertx.currentContext());
+        Promise<WatchMessage.Answer> answered = Promise.promise();
+        node.leaders().ask(question, answer -> loop.runOnContext(_ -> answered.complete(answer)));
+        return answered.future();
+    }
+
     /** The slots may have been split since the previous attempt. */
     private Future<Void> clear(int keyNumber, SlotRange within, long sinceMs, Presence client) {
         List<Future<Void>> each = shards.shardsOf(keyNumber).stream()
@@ -70,9 +88,7 @@ public final class LeaderClears {
         } else if (state == Presence.State.IN_DOUBT) {
             return loop.owner().timer(PAUSE_MS).compose(_ -> ask(question, sinceMs, client));
         }
-        Promise<WatchMessage.Answer> answered = Promise.promise();
-        node.leaders().ask(question, answer -> loop.runOnContext(_ -> answered.complete(answer)));
-        return answered.future().compose(answer -> {
+        return answerTo(question).compose(answer -> {
             if (answer instanceof WatchMessage.Cleared) {
                 return Future.succeededFuture();
             }
