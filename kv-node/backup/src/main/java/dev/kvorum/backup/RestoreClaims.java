@@ -6,14 +6,13 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.job.RestoreClaim;
+import dev.kvorum.core.backup.job.RestoreClaim.Doubt;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 
 /** The store's record of the KVRestores that have run. */
 public final class RestoreClaims {
-
-    private static final String ALL = "all";
 
     private final Carrier carrier;
 
@@ -25,9 +24,8 @@ public final class RestoreClaims {
      * Throws {@link BackupFailure} if the claim belongs to another uid, or may do so.
      *
      * @param clusters the ancestors, and last the running cluster
-     * @param doubted those of which no record may be missing
      */
-    public void take(RestoreClaim claim, List<String> clusters, List<String> doubted) {
+    public void take(RestoreClaim claim, List<String> clusters, Doubt doubt) {
         List<String> uids = clusters.stream()
                 .flatMap(cluster -> namesIn(directory(cluster, claim)).stream())
                 .toList();
@@ -37,12 +35,12 @@ public final class RestoreClaims {
                     "nothing was restored, because the store has the record of a KVRestore of this name and spec;"
                             + " delete this one, or to restore again, create it under another name");
         }
-        if (uids.isEmpty() && !doubted.stream().allMatch(this::hasAllRecords)) {
+        if (uids.isEmpty() && doubt == Doubt.MAY_HAVE_RUN) {
             throw new BackupFailure(
                     Code.RESTORE_REPEATED,
-                    "nothing was restored, because the cluster was recovered within the last day, and the store does"
-                            + " not show whether this KVRestore has run before that; delete it, or to restore, create"
-                            + " it with generateName or run kvorum restore");
+                    "nothing was restored, because the cluster was recovered within the last day, and this KVRestore may"
+                            + " have run before that; delete it, or to restore, create it with generateName or run"
+                            + " kvorum restore");
         }
         try {
             record(clusters.getLast(), claim);
@@ -54,24 +52,10 @@ public final class RestoreClaims {
         }
     }
 
-    /** Writes the records that are missing, and then notes if none is. */
-    public void complete(String cluster, RestoreClaim.Known known) {
-        known.claims().forEach(claim -> record(cluster, claim));
-        if (known.areAll()) {
-            putOnce(below(cluster, ALL), "recorded");
-        }
-    }
-
-    private boolean hasAllRecords(String cluster) {
-        return !namesIn(below(cluster, ALL)).isEmpty();
-    }
-
-    private void record(String cluster, RestoreClaim claim) {
-        putOnce(directory(cluster, claim), BackupRef.escaped(claim.uid()));
-    }
-
-    /** A locked bucket refuses to replace a file. */
-    private void putOnce(String directory, String name) {
+    /** Writes the record unless it is there, because a locked bucket refuses to replace a file. */
+    public void record(String cluster, RestoreClaim claim) {
+        String directory = directory(cluster, claim);
+        String name = BackupRef.escaped(claim.uid());
         if (!namesIn(directory).contains(name)) {
             carrier.put(directory + name, new byte[] {'\n'});
         }
@@ -84,10 +68,6 @@ public final class RestoreClaims {
     /** A KVRestore's name may be too long for a file. */
     private static String directory(String cluster, RestoreClaim claim) {
         byte[] hash = Carrier.sha256().digest(claim.manifest().getBytes(UTF_8));
-        return below(cluster, HexFormat.of().formatHex(hash, 0, 16));
-    }
-
-    private static String below(String cluster, String directory) {
-        return new BackupRef(cluster, "restores").file(directory + "/");
+        return new BackupRef(cluster, "restores").file(HexFormat.of().formatHex(hash, 0, 16) + "/");
     }
 }

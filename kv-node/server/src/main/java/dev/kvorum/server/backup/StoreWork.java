@@ -75,12 +75,12 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 new JobInput.LogsListed(id, store.archive().logs(clusters));
             case JobEffect.CheckPoint(long id, var source) ->
                 new JobInput.Checked(id, store.archive().checked(source, errand));
-            case JobEffect.Claim(long id, var claim, var clusters, var doubted) -> {
-                store.archive().claims().take(claim, clusters, doubted);
+            case JobEffect.Claim(long id, var claim, var clusters, var doubt) -> {
+                store.archive().claims().take(claim, clusters, doubt);
                 yield new JobInput.Done(id);
             }
             case JobEffect.WriteManifest(long id, var heading, var buckets, var attempts, var restores) -> {
-                store.archive().claims().complete(heading.ref().clusterId(), restores);
+                restores.forEach(claim -> store.archive().claims().record(heading.ref().clusterId(), claim));
                 store.archive().complete(heading, buckets, attempts);
                 yield new JobInput.Done(id);
             }

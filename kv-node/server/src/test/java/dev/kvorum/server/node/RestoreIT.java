@@ -282,7 +282,7 @@ class RestoreIT {
     }
 
     /** As when a KVRestore is still in Git after a disaster. */
-    private static void repeatAKvRestoreOfTheSource(LoopbackNodes copy) throws Exception {
+    private static void repeatAKvRestoreOfTheSource(LoopbackNodes copy) {
         String order =
                 "{'name':'kvrestore/%s','bucket':'default','prefix':'k1','existing':'overwrite'}".replace('\'', '"');
         assertThat(job(source, "restores", order.formatted("undo/first-uid:ab")).getString("phase"))
@@ -290,15 +290,10 @@ class RestoreIT {
         redis(copy, "SET k1 newer");
 
         assertThat(job(copy, "restores", order.formatted("undo/second-uid:ab")).encode())
-                .contains("failed", "restore_repeated");
+                .contains("failed", "restore_repeated", "has the record");
         assertThat(redis(copy, "GET k1")).containsExactly("$5 newer");
 
-        job(copy, "restores", order.formatted("again/third-uid:ab"));
-        assertThat(redis(copy, "GET k1")).containsExactly("$1 1");
-
-        // As if the source had run on nodes that kept no records.
-        Files.delete(directory.resolve("store/first/restores/all/recorded"));
-        redis(copy, "SET k1 newer");
+        // This one may have run while the store took no record.
         assertThat(job(copy, "restores", order.formatted("old/fourth-uid:ab")).encode())
                 .contains("failed", "restore_repeated", "generateName");
         assertThat(redis(copy, "GET k1")).containsExactly("$5 newer");

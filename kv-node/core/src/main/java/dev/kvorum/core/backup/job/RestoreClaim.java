@@ -22,25 +22,17 @@ public record RestoreClaim(String manifest, String uid) {
                 .map(name -> new RestoreClaim(name.group(1) + name.group(3), name.group(2)));
     }
 
-    /**
-     * The claims of the KVRestores that have begun in a cluster.
-     *
-     * @param areAll false if the list of jobs has lost some, or has one of an operator that made no digest
-     */
-    public record Known(List<RestoreClaim> claims, boolean areAll) {
+    /** The claims of the KVRestores that have begun in a cluster, as far as it still lists them. */
+    public static List<RestoreClaim> begunIn(Jobs jobs) {
+        return jobs.all().stream()
+                .filter(job -> job.beganAtMs() != 0)
+                .flatMap(job -> of(job.order()).stream())
+                .toList();
+    }
 
-        public static Known in(Jobs jobs) {
-            List<JobOrder> begun = jobs.all().stream()
-                    .filter(job -> job.kind() == JobOrder.Kind.RESTORE && job.beganAtMs() != 0)
-                    .map(Job::order)
-                    .toList();
-            return new Known(
-                    begun.stream()
-                            .map(RestoreClaim::of)
-                            .flatMap(Optional::stream)
-                            .toList(),
-                    jobs.ended() == jobs.all().size() - jobs.unended().size()
-                            && begun.stream().noneMatch(order -> order.name().matches("kvrestore/[^:]*")));
-        }
+    /** A missing record proves nothing about a lost cluster, whose store may have been full or read-only. */
+    public enum Doubt {
+        NONE,
+        MAY_HAVE_RUN
     }
 }

@@ -39,9 +39,9 @@ public sealed interface JobEffect {
     /**
      * Records the claim under the last of these clusters, unless one of them has another uid's: {@code Done}.
      *
-     * @param doubted it also fails if one of these clusters may lack a record
+     * @param doubt if there is one, it also fails without a record of its own
      */
-    record Claim(long task, RestoreClaim claim, List<String> clusters, List<String> doubted) implements Task {}
+    record Claim(long task, RestoreClaim claim, List<String> clusters, RestoreClaim.Doubt doubt) implements Task {}
 
     /** Writes the missing records of the restores, and the manifest if all its files are there: {@code Done}. */
     record WriteManifest(
@@ -49,7 +49,7 @@ public sealed interface JobEffect {
             Heading heading,
             List<BucketSettings> buckets,
             Map<SlotRange, Long> attempts,
-            RestoreClaim.Known restores)
+            List<RestoreClaim> restores)
             implements Task {}
 
     /** Deletes the manifests of these backups in order, then their other files: {@code Done}. */

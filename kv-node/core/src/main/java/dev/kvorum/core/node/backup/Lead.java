@@ -16,6 +16,7 @@ import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.JobOrder.Kind;
 import dev.kvorum.core.backup.job.RestoreClaim;
+import dev.kvorum.core.backup.job.RestoreClaim.Doubt;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.job.Subject;
 import dev.kvorum.core.backup.log.Baseline;
@@ -241,7 +242,7 @@ final class Lead {
                                         number,
                                         claim,
                                         lineage().clusters(),
-                                        mayComeWithRecovery(keys) ? lineage().ancestors() : List.of()),
+                                        mayComeWithRecovery(keys) ? Doubt.MAY_HAVE_RUN : Doubt.NONE),
                                 JobInput.Done.class,
                                 _ -> onAllowed(basis, manifest, point)),
                         () -> onAllowed(basis, manifest, point));
@@ -322,7 +323,7 @@ final class Lead {
                 desk.state().featureLevel(),
                 desk.jobs().isPartial());
         return new JobEffect.WriteManifest(
-                number, heading, desk.state().buckets(), attempts, RestoreClaim.Known.in(desk.jobs()));
+                number, heading, desk.state().buckets(), attempts, RestoreClaim.begunIn(desk.jobs()));
     }
 
     /** The backup exists by now, so a listing that fails only puts the deletion off. */

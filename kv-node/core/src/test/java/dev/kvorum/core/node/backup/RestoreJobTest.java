@@ -117,21 +117,12 @@ class RestoreJobTest {
     }
 
     @Test
-    void aBackupKnowsTheKvRestoresThatHaveRunAndWhetherTheyAreAll() {
+    void aBackupKnowsTheKvRestoresThatHaveRun() {
         var keys = new JobOrder.Selection("default", "", "default", true);
         nodes.run(new JobOrder(JobOrder.Kind.RESTORE, "kvrestore/undo/2:ab", false, backup, JobOrder.ANY_TIME, keys));
-        assertThat(RestoreClaim.Known.in(nodes.cluster.state.jobs()))
-                .isEqualTo(new RestoreClaim.Known(List.of(new RestoreClaim("undo:ab", "2")), true));
-
         nodes.run(new JobOrder(JobOrder.Kind.RESTORE, "kvrestore/older/3", false, backup, JobOrder.ANY_TIME, keys));
-        assertThat(RestoreClaim.Known.in(nodes.cluster.state.jobs()).areAll()).isFalse();
-    }
 
-    @Test
-    void aListThatHasDroppedJobsMayLackAKvRestore() {
-        IntStream.range(0, 40).forEach(number -> nodes.run(JobOrder.backup("nightly-" + number)));
-
-        assertThat(RestoreClaim.Known.in(nodes.cluster.state.jobs()).areAll()).isFalse();
+        assertThat(RestoreClaim.begunIn(nodes.cluster.state.jobs())).containsExactly(new RestoreClaim("undo:ab", "2"));
     }
 
     @Test
