@@ -155,6 +155,7 @@ public record BootstrapDocument(
         private static final int REDIS_LEVEL = 15;
         private static final int CROSS_SLOT_LEVEL = 16;
         private static final int SHARDED_REDIS_LEVEL = 20;
+        private static final int CONFIG_LEVEL = 23;
 
         public Bucket(
                 String name,
@@ -179,6 +180,9 @@ public record BootstrapDocument(
 
         /** The feature level for which a bucket of this kind waits, or 0. */
         public int awaitedLevel() {
+            if (config != null) {
+                return CONFIG_LEVEL;
+            }
             if (spansSlots()) {
                 return hasDatabases() ? SHARDED_REDIS_LEVEL : CROSS_SLOT_LEVEL;
             }
@@ -187,7 +191,11 @@ public record BootstrapDocument(
 
         /** The first release that has this {@link #awaitedLevel}. */
         public static String releaseOf(int level) {
-            return level == SHARDED_REDIS_LEVEL ? "0.4.0" : "0.3.0";
+            return switch (level) {
+                case CONFIG_LEVEL -> "0.5.0";
+                case SHARDED_REDIS_LEVEL -> "0.4.0";
+                default -> "0.3.0";
+            };
         }
 
         public Bucket withoutDatabase() {

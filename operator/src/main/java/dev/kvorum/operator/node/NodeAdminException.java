@@ -64,7 +64,7 @@ public final class NodeAdminException extends RuntimeException {
      * 0.3.0 knows each, but takes both together for a mistake.
      */
     public boolean isTooOldForBucket() {
-        String unknown = ".*(redis|crossSlot|pipelineOrder) is (no field of this document|not a known field).*"
+        String unknown = ".*(redis|crossSlot|pipelineOrder|config) is (no field of this document|not a known field).*"
                 + "|.*crossSlot is true; leave out oneSlot, redis and .*";
         return code.equals("nodes_too_old")
                 || (isMalformed() && String.valueOf(getMessage()).matches(unknown));

@@ -95,6 +95,16 @@ class RedisBucketsTest {
     }
 
     @Test
+    void aBucketWithSettingsOfRedisNamesTheReleaseThatItWaitsFor() {
+        ground.apply("redis: true");
+        authority().lowerFeatureLevel();
+        ground.nodes.keys.raiseFeatureLevel(22);
+        ground.apply("buckets: [{name: default}, {name: jobs, redis: true, config: {slowlog-max-len: 5}}]");
+
+        ground.assertCondition(READY, "SpecWaits", "need feature level 23", "release 0.5.0 or later: jobs");
+    }
+
+    @Test
     void nodesThatAreTooOldToBootstrapAShardedRedisAreReportedAndGetTheNewImage() {
         ground.nodes.knowsShardedRedis = false;
         ground.change("shardedRedis: true");
