@@ -93,7 +93,12 @@ record Settings(
         SortedMap<RedisSetting, String> values = changeable(arguments, present);
         CurrentRing founded = node.founded();
         boolean isStored = founded != null && founded.has(Feature.STORED_CONFIG);
-        if (values.entrySet().stream().allMatch(each -> isSet(each.getKey(), each.getValue(), present, isStored))) {
+        // This node's values may be out of date, so only the authority can tell that nothing changes.
+        boolean canStore = isStored
+                && !values.isEmpty()
+                && channels.mayConfigure(connection)
+                && !connection.session().isQueueing();
+        if (!canStore && values.entrySet().stream().allMatch(each -> isSet(each, present))) {
             connection.session().reply(Reply.OK);
         } else if (isStored) {
             int bucket = channels.configurable(connection, arguments).number();
@@ -104,11 +109,8 @@ record Settings(
         }
     }
 
-    /** The slow log may have its value only in memory, from before the feature level rose. */
-    private static boolean isSet(RedisSetting setting, String value, Map<String, String> present, boolean isStored) {
-        boolean isOfSlowLog = setting == RedisSetting.SLOW_US || setting == RedisSetting.SLOW_ENTRIES;
-        return value.equals(present.get(setting.word()))
-                && (!isStored || !isOfSlowLog || value.equals(setting.standard()));
+    private static boolean isSet(Map.Entry<RedisSetting, String> value, Map<String, String> present) {
+        return value.getValue().equals(present.get(value.getKey().word()));
     }
 
     /** Any other setting is accepted only where the node already does what is asked. */

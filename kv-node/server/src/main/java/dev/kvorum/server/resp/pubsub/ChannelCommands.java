@@ -155,8 +155,12 @@ public final class ChannelCommands {
 
     /** The connection's bucket, if it may change that bucket's settings. */
     public CurrentRing.Bucket configurable(RespConnection connection, Arguments arguments) {
-        require(rights(connection).mayConfigure(), connection, arguments, "write all keys");
+        require(mayConfigure(connection), connection, arguments, "write all keys");
         return buckets.apply(connection);
+    }
+
+    public boolean mayConfigure(RespConnection connection) {
+        return rights(connection).mayConfigure();
     }
 
     /** Carries out {@code CONFIG SET} of a setting that the brokers spread below feature level 23. */

@@ -2,7 +2,6 @@ package dev.kvorum.server.resp.tools;
 
 import dev.kvorum.core.authority.command.Command;
 import dev.kvorum.core.authority.command.CommandResult;
-import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.server.door.AuthorityControl.Decision;
@@ -18,7 +17,7 @@ import dev.kvorum.server.resp.wire.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -56,7 +55,15 @@ public final class ConfigChanges {
         inquiries.answer(connection, () -> enqueue(new Command.Configure(bucket, values, false)), _ -> Reply.OK);
     }
 
+    /** All instances of an application set the same values when they start, and those that wait share a change. */
     private Future<Void> enqueue(Command.Configure command) {
+        Optional<Change> same = changes.stream()
+                .skip(1)
+                .filter(waiting -> waiting.command.equals(command))
+                .findFirst();
+        if (same.isPresent()) {
+            return same.get().done.future();
+        }
         if (changes.size() >= MAX_WAITING) {
             throw new Refusal("BUSY overloaded too many changes of settings wait");
         }
@@ -68,11 +75,7 @@ public final class ConfigChanges {
         return change.done.future();
     }
 
-    /** All instances of an application set the same values when they start, and only the first needs the authority. */
     private void submitNext() {
-        while (!changes.isEmpty() && isInForce(changes.getFirst().command)) {
-            changes.remove().done.complete();
-        }
         Change next = changes.peek();
         if (next != null) {
             inquiries.here(node.decide(next.command)).onComplete(decided -> {
@@ -83,12 +86,6 @@ public final class ConfigChanges {
                 }
             });
         }
-    }
-
-    private boolean isInForce(Command.Configure command) {
-        BucketSettings bucket = Objects.requireNonNull(node.founded()).buckets().get(command.bucket());
-        return command.values().entrySet().stream()
-                .allMatch(each -> each.getValue().equals(bucket.config().get(each.getKey())));
     }
 
     private void onAnswer(Change change, long index, CommandResult answer) {
