@@ -47,6 +47,10 @@ public final class LoopStalls {
         return openedMs <= toMs && closedMs >= fromMs && closedMs - toMs < AFTERMATH_MS;
     }
 
+    boolean hasStalledSince(long sinceMs, long nowMs) {
+        return isStalled(nowMs) || (toMs != NEVER && sinceMs <= toMs);
+    }
+
     private boolean isStalled(long nowMs) {
         long lastMs = tickedMs;
         return lastMs != NEVER && nowMs - lastMs >= MIN_MS;

@@ -30,6 +30,7 @@ public final class Presence {
     private final LoopStalls loop;
     private final long openedMs;
     private final BooleanSupplier hasClosed;
+    private final BooleanSupplier hasEnded;
     private volatile long closedMs = OPEN;
     private volatile boolean isGone;
 
@@ -40,14 +41,19 @@ public final class Presence {
      *     around a stall, and on any thread
      */
     public Presence(LoopStalls loop, long openedMs, BooleanSupplier hasClosed) {
+        this(loop, openedMs, hasClosed, () -> false);
+    }
+
+    private Presence(LoopStalls loop, long openedMs, BooleanSupplier hasClosed, BooleanSupplier hasEnded) {
+        this.hasEnded = hasEnded;
         this.loop = loop;
         this.openedMs = openedMs;
         this.hasClosed = hasClosed;
     }
 
-    /** The presence of one stream of this connection, which its client can end by itself. */
+    /** The presence of one stream of this connection. An ended stream awaits no reply, so its time does not matter. */
     public Presence ofStream(BooleanSupplier hasEnded) {
-        return new Presence(loop, openedMs, () -> hasEnded.getAsBoolean() || hasClosed.getAsBoolean());
+        return new Presence(loop, openedMs, hasClosed, hasEnded);
     }
 
     /** The event loop has seen the client close the connection, or its sending side. */
@@ -72,9 +78,9 @@ public final class Presence {
 
     private void noteIfGone(LoopStalls stalls, long nowMs) {
         long seenMs = closedMs;
-        if (!isGone
-                && stalls.hasOutlasted(openedMs, seenMs == OPEN ? nowMs : seenMs, nowMs)
-                && (seenMs != OPEN || hasClosed.getAsBoolean())) {
+        boolean isInStall = !isGone && stalls.hasOutlasted(openedMs, seenMs == OPEN ? nowMs : seenMs, nowMs);
+        if ((isInStall && (seenMs != OPEN || hasClosed.getAsBoolean()))
+                || (stalls.hasStalledSince(openedMs, nowMs) && hasEnded.getAsBoolean())) {
             isGone = true;
         }
     }

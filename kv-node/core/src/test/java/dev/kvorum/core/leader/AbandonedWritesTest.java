@@ -79,6 +79,19 @@ class AbandonedWritesTest {
     }
 
     @Test
+    void streamThatWasResetDuringAStallStaysGone() {
+        Presence stream = client.ofStream(() -> true);
+        assertThat(stream.state(nodes.nowMs())).isEqualTo(Presence.State.PRESENT);
+        stall();
+        for (int tick = 0; tick < 50; tick++) {
+            nodes.run(100);
+            loop.onTick(nodes.nowMs());
+        }
+
+        assertNotApplied(nodes.submit(2, INCREMENT.of(stream)));
+    }
+
+    @Test
     void longProgramIsNotProposed() {
         List<Runnable> runs = new ArrayList<>();
         nodes.workers = runs::add;
