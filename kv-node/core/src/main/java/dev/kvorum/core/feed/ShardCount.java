@@ -169,6 +169,7 @@ final class ShardCount {
     }
 
     private boolean isExact(int database, long shardMs) {
+        latestShardMs = Math.max(latestShardMs, store.timeMs());
         DatabaseCount count = counts.get(database);
         return count != null && count.reach(shardMs);
     }

@@ -18,6 +18,7 @@ import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Expiry;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayDeque;
@@ -36,7 +37,7 @@ class KeyCountsTest {
     private static final int DOOR = 2;
     private static final int PAGE = 10;
 
-    private final ThreeLanes nodes = new ThreeLanes(REDIS);
+    private final ThreeLanes nodes = new ThreeLanes(REDIS, Feature.MEDIAN_CLOCK);
     private final Map<Long, WatchMessage.Answer> answers = new HashMap<>();
     private final ArrayDeque<Runnable> slowPages = new ArrayDeque<>();
     private boolean isFirstDatabaseSlow;
@@ -86,6 +87,21 @@ class KeyCountsTest {
 
         assertThat(List.of(exact(0), exact(1), exact(1))).containsExactly(35L, 2L, 2L);
         assertThat(objectsRead).isEqualTo(35 + 3);
+    }
+
+    @Test
+    void keysThatAreWrittenAfterTheClocksWereAheadAreCounted() {
+        fill(0, 3);
+        assertThat(exact(0)).isEqualTo(3);
+        nodes.clocksAheadMs = 3_600_000;
+        nodes.run(12_000);
+        assertThat(exact(0)).isEqualTo(3);
+        nodes.clocksAheadMs = 0;
+        nodes.run(12_000);
+
+        write(key(0, 50), ThreeLanes.put(1, new Expiry.After(60_000)));
+
+        assertThat(exact(0)).isEqualTo(4);
     }
 
     @Test

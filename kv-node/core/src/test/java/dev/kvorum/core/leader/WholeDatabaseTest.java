@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The transactions that lock a whole database of a sharded Redis. The keys a and b lie in different shards. */
 class WholeDatabaseTest {
@@ -107,6 +109,22 @@ class WholeDatabaseTest {
         assertThat(nodes.answerTo(count)).isEqualTo(Answer.integer(2));
     }
 
+    @ParameterizedTest
+    @CsvSource({"PIN, CLEAR", "CLEAR, PIN", "CLEAR, CLEAR_ALL"})
+    void twoCommandsThatWaitForOneTransactionDoNotWaitForEachOther(WholeCommand older, WholeCommand younger) {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        call("MSET a 2 b 2");
+        long first = submit(older);
+        nodes.run(20);
+        long second = submit(younger);
+        nodes.run(20);
+
+        deliverWithheld();
+        nodes.run(300);
+
+        assertThat(List.of(first, second)).allMatch(nodes::isAnswered);
+    }
+
     @Test
     void aViewOutlastsWritesClearingsAndTerms() {
         ViewReader view = pin();
@@ -144,6 +162,18 @@ class WholeDatabaseTest {
 
         nodes.run(View.LEASE_MS + 100);
         assertThat(nodes.disks.getFirst().pins).isZero();
+    }
+
+    @Test
+    void aViewThatNobodyReadsYieldsToANewOne() {
+        List<ViewReader> idle = IntStream.range(0, 16).mapToObj(_ -> pin()).toList();
+        for (int renewal = 0; renewal < 5; renewal++) {
+            idle.forEach(ViewReader::renew);
+            nodes.run(View.LEASE_MS / 4);
+        }
+
+        assertThat(valuesOf(pin())).containsExactly("1", "1");
+        assertThat(valuesOf(idle.getLast())).containsExactly("1", "1");
     }
 
     @Test

@@ -26,7 +26,7 @@ record OneMomentScenes(OnRealNodes cluster) {
             isOver.set(true);
             writers.forEach(CompletableFuture::join);
         }
-        cluster.ask(0, "FLUSHALL");
+        assertThat(cluster.ask(0, "FLUSHALL")).containsExactly("+OK");
     }
 
     private void write(int node, AtomicBoolean isOver) {

@@ -93,7 +93,7 @@ final class DatabaseLocks {
         if (!command.clears() && (!longRuns.hasCaughtUp(job.key(), slotsOf(bucket)) || journal.hasAdoptedRenewals())) {
             return busy("must catch up before it can read all keys");
         }
-        return command == WholeCommand.PIN && !lane.views.hasRoom(bucket, leadership.slots)
+        return command == WholeCommand.PIN && !lane.views.makeRoom(bucket, leadership.slots)
                 ? busy("serves too many commands that read many keys: send fewer at once")
                 : null;
     }

@@ -251,6 +251,9 @@ public final class KeyLocks {
             branch.ranges.add(range);
             rangeHolders.add(branch);
             wound(writersIn(range, branch).distinct().toList(), branch.ageMs, branch.attempt.number());
+        } else {
+            // A younger clearing may have come since, and would wait for this range.
+            wound(clearersOf(range.prefixes().getFirst().bucket()).toList(), branch.ageMs, branch.attempt.number());
         }
         return writersIn(range, branch).findAny().isEmpty();
     }
@@ -267,13 +270,12 @@ public final class KeyLocks {
 
     /**
      * Keeps everybody else from these keys, also readers (rule W3). Like a range, the lock is taken before the present
-     * holders have left.
+     * holders have left. Younger ones that have taken theirs in the same way since must yield too.
      */
     void holdToClear(Branch branch, int bucket, List<Branch> present) {
-        if (clearers.add(branch)) {
-            branch.cleared = OptionalInt.of(bucket);
-            wound(present, branch.ageMs, branch.attempt.number());
-        }
+        clearers.add(branch);
+        branch.cleared = OptionalInt.of(bucket);
+        wound(present, branch.ageMs, branch.attempt.number());
     }
 
     /** Must be followed by {@link #release}. */

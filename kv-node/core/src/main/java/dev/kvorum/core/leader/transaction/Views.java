@@ -21,6 +21,7 @@ import dev.kvorum.core.version.Sibling;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +42,10 @@ public final class Views {
     private static final int MAX_AGE_MS = 3_600_000;
 
     private static final int MAX_RUNNING = 4;
-    private static final int MAX_WAITING = 256;
+
+    /** Each event loop of the cluster may have a few questions for every shard. */
+    private static final int MAX_WAITING = 8_192;
+
     private static final byte[] NOTHING = {};
     private static final Answer DONE = new WatchMessage.Shown(List.of());
 
@@ -59,6 +63,7 @@ public final class Views {
         final WorkerTask.Pin pin;
         final long pinnedMs = here.nowMs();
         long heardMs = pinnedMs;
+        long readMs = pinnedMs;
         int readers;
 
         Part(Content content, WorkerTask.Pin pin, int readers) {
@@ -84,12 +89,22 @@ public final class Views {
         return parts.size();
     }
 
-    boolean hasRoom(int bucket, SlotRange slots) {
-        return parts.values().stream()
-                        .filter(part -> part.content.slots.overlaps(slots)
-                                && Key.baseOf(part.content.bucket) == Key.baseOf(bucket))
-                        .count()
-                < MAX_VIEWS;
+    /** If need be, it drops a view whose client has stopped reading. */
+    boolean makeRoom(int bucket, SlotRange slots) {
+        List<Map.Entry<Name, Part>> present = parts.entrySet().stream()
+                .filter(each -> each.getValue().content.slots.overlaps(slots)
+                        && Key.baseOf(each.getValue().content.bucket) == Key.baseOf(bucket))
+                .sorted(Comparator.comparingLong(each -> each.getValue().readMs))
+                .toList();
+        if (present.size() < MAX_VIEWS) {
+            return true;
+        }
+        Part idlest = present.getFirst().getValue();
+        boolean isIdle = here.nowMs() - idlest.readMs > View.LEASE_MS;
+        if (isIdle) {
+            drop(present.getFirst().getKey().view, idlest.content.slots);
+        }
+        return isIdle;
     }
 
     void keep(AttemptId view, Content content, WorkerTask.Pin pin, int readers) {
@@ -116,6 +131,7 @@ public final class Views {
             return;
         }
         part.heardMs = here.nowMs();
+        part.readMs = question.read() instanceof ViewRead.Lease ? part.readMs : here.nowMs();
         switch (question.read()) {
             case ViewRead.Names names -> inTurn(() -> list(part, names), door);
             case ViewRead.Objects objects -> inTurn(() -> show(part, objects), door);

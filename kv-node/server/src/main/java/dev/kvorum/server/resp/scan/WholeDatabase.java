@@ -11,6 +11,7 @@ import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Grant;
 import dev.kvorum.core.request.KeyFilter;
 import dev.kvorum.core.request.Operation;
+import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.WholeCommand;
 import dev.kvorum.core.resp.Answer;
 import dev.kvorum.core.resp.Words;
@@ -79,8 +80,15 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
                 List.of(), rights.prefixes(Access.WRITE, visible.bucket().name()));
         var call = new Operation.Call(Words.of(command), List.of(), false, grant);
         return submit(WholeCommand.CLEAR.keyIn(visible.bucket().keyNumber()), call)
-                .compose(reply -> Portions.isTooLarge(reply) ? Future.succeededFuture(Answer.NIL) : answerOf(reply))
+                .compose(reply -> isTooMuch(reply) ? Future.succeededFuture(Answer.NIL) : answerOf(reply))
                 .map(Answer.OK::equals);
+    }
+
+    private static boolean isTooMuch(ClientReply reply) {
+        return Portions.isTooLarge(reply)
+                || (reply instanceof Failed failed
+                        && failed.code() == ErrorCode.OVERLOADED
+                        && failed.outcome() == Outcome.NOT_APPLIED);
     }
 
     /** Adds up the counts of the leaders if they have them all, and otherwise lists the keys. */
