@@ -17,10 +17,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests leader election with two operators: one acts, and the other stands by. */
+@Tag("long")
 class LeaderIT {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);

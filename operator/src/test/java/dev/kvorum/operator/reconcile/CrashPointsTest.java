@@ -78,12 +78,14 @@ class CrashPointsTest {
 
     @ParameterizedTest
     @EnumSource(Moment.class)
+    @Tag("long")
     void timeoutOfAnyCallLeadsToTheSameEnd(Moment moment) {
         everyCallEndsTheSame(moment, () -> new KubernetesClientException("timeout"));
     }
 
     @ParameterizedTest
     @EnumSource(Moment.class)
+    @Tag("long")
     void lostAnswerOfAnyNodeLeadsToTheSameEnd(Moment moment) {
         callsEndTheSame(MADE.of(Kind.NODE), moment, () -> new NodeAdminException("timeout", 0));
     }

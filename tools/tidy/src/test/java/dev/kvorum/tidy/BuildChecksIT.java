@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * builds small modules with one deliberate violation each, using the project's real POMs. So switching a check off in
  * those POMs fails a test here.
  */
+@Tag("long")
 class BuildChecksIT {
 
     private static final String CLEAN = "int one() {\n        return 1;\n    }";

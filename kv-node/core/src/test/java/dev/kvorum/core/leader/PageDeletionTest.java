@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests that the pages of dead collections go, however many they are. No sweep comes within these times. */
 @Tag("slow")
+@Tag("long")
 class PageDeletionTest {
 
     private static final String HALF = "x".repeat(4_200);
