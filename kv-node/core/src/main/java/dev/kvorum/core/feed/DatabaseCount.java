@@ -42,17 +42,11 @@ final class DatabaseCount {
     private long expiring;
     private long ttlSumMs;
 
-    /** It does not rise when that key is changed, because the next expiry is not known. */
-    private long firstEndMs = Long.MAX_VALUE;
-
     DatabaseCount(long timeMs) {
         this.timeMs = timeMs;
     }
 
     void add(Life life) {
-        if (life.endMs > timeMs) {
-            firstEndMs = Math.min(firstEndMs, life.endMs);
-        }
         count(life, 1);
     }
 
@@ -82,13 +76,10 @@ final class DatabaseCount {
         return ends.reach(shardMs);
     }
 
-    /** Whether none of the keys has expired by this time of the shard. */
-    boolean isExactAt(long shardMs) {
-        return shardMs < firstEndMs;
-    }
-
     KeyCount shown(int database, int slots, long shardMs) {
-        long meanTtlMs = expiring == 0 ? 0 : Math.max(0, ttlSumMs / expiring - (shardMs - timeMs));
-        return new KeyCount(database, slots, keys(), Math.max(0, expiring - ends.ended()), meanTtlMs);
+        long left = Math.max(0, expiring - ends.ended());
+        long leftSumMs = ttlSumMs - ends.livedMsSince(timeMs);
+        long meanTtlMs = left == 0 ? 0 : Math.max(0, leftSumMs / left - (shardMs - timeMs));
+        return new KeyCount(database, slots, keys(), left, meanTtlMs);
     }
 }

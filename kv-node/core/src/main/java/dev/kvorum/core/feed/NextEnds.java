@@ -25,13 +25,16 @@ final class NextEnds {
     private long passedMs = Long.MIN_VALUE;
     private long ended;
 
+    /** Of the ends that have passed. An overflow cancels out in {@link #livedMsSince}. */
+    private long endedSumMs;
+
     /** @param sign 1 for a key that is added to the count, and -1 for one that is taken away */
     void count(long endMs, int sign, long keys) {
         if (endMs < horizonMs && size == entries.length) {
             makeRoom(Math.clamp(keys / 16, LEAST_ENTRIES, MAX_ENTRIES));
         }
         if (endMs <= passedMs) {
-            ended += sign;
+            pass(endMs, sign);
         } else if (endMs < horizonMs) {
             entries[size++] = 2 * endMs + (sign < 0 ? 1 : 0);
             earliestMs = Math.min(earliestMs, endMs);
@@ -66,6 +69,16 @@ final class NextEnds {
         return ended;
     }
 
+    /** For how long the keys that have ended outlived this time, in total. */
+    long livedMsSince(long timeMs) {
+        return endedSumMs - ended * timeMs;
+    }
+
+    private void pass(long endMs, int sign) {
+        ended += sign;
+        endedSumMs += sign * endMs;
+    }
+
     /** Sorts the entries, and drops those that cancel each other, have passed, or lie beyond the horizon. */
     private void tidy() {
         Arrays.sort(entries, 0, size);
@@ -73,7 +86,7 @@ final class NextEnds {
         for (int at = 0; at < size && entries[at] / 2 < horizonMs; at++) {
             boolean isAdded = entries[at] % 2 == 0;
             if (entries[at] / 2 <= passedMs) {
-                ended += isAdded ? 1 : -1;
+                pass(entries[at] / 2, isAdded ? 1 : -1);
             } else if (!isAdded && kept > 0 && entries[kept - 1] == entries[at] - 1) {
                 kept--;
             } else {

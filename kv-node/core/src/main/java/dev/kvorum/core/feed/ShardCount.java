@@ -14,6 +14,7 @@ import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.version.KvObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -31,7 +32,7 @@ final class ShardCount {
     /** The door waits for six seconds, which include the flush. */
     private static final int EXACT_MS = 2_000;
 
-    /** An estimate with expired values is counted again after so many times as long as its scan took. */
+    /** An estimate whose expiries are used up is counted again after so many times as long as its scan took. */
     private static final int REST_TIMES = 20;
 
     /** An estimate causes no flush if the previous question has come within this time. */
@@ -70,9 +71,12 @@ final class ShardCount {
         return store.timeMs() < latestShardMs;
     }
 
+    /** For a caller that knows the store to be complete. Empty if it needs a scan. */
     OptionalLong keys(int database) {
-        DatabaseCount count = counts.get(database);
-        return count == null || isOutdated() ? OptionalLong.empty() : OptionalLong.of(count.keys());
+        askedMs = here.nowMs();
+        return !isOutdated() && isExact(database, store.timeMs())
+                ? OptionalLong.of(Objects.requireNonNull(counts.get(database)).keys())
+                : OptionalLong.empty();
     }
 
     boolean isAskedOften() {
@@ -157,7 +161,7 @@ final class ShardCount {
         boolean waits = false;
         for (int database : CountPass.databasesOf(one.question.bucket()).toArray()) {
             DatabaseCount count = counts.get(database);
-            if (count == null || (!count.isExactAt(one.shardMs) && here.nowMs() >= count.restsUntilMs)) {
+            if (count == null || (!isExact(database, one.shardMs) && here.nowMs() >= count.restsUntilMs)) {
                 CountPass pass = passFor(database, one.question);
                 if (count == null || count.tookMs < ESTIMATE_MS) {
                     pass.awaitedUntilMs = Math.max(pass.awaitedUntilMs, pass.begunMs + ESTIMATE_MS);

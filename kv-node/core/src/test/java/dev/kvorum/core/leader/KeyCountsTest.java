@@ -90,6 +90,20 @@ class KeyCountsTest {
     }
 
     @Test
+    void anEstimateLeavesOutExpiredKeysWithoutAScan() {
+        write(key(0, 0), ThreeLanes.put(1, new Expiry.After(1_000)));
+        write(key(0, 1), ThreeLanes.put(1, new Expiry.After(60_000)));
+        assertThat(exact(0)).isEqualTo(2);
+        nodes.run(10_000);
+
+        KeyCount count = counts(ask(estimate())).getFirst();
+
+        assertThat(List.of(count.keys(), count.expiring())).containsExactly(1L, 1L);
+        assertThat(count.meanTtlMs()).isBetween(49_000L, 50_000L);
+        assertThat(objectsRead).isEqualTo(2);
+    }
+
+    @Test
     void keysThatAreWrittenAfterTheClocksWereAheadAreCounted() {
         fill(0, 3);
         assertThat(exact(0)).isEqualTo(3);

@@ -39,7 +39,6 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Commands that list or count keys. By default {@code SCAN} covers the whole cluster, because a node cannot know which
@@ -128,11 +127,14 @@ final class KeyspaceCommands {
         User user = connection.admission().visitor().user();
         if (connection.session().admit(bucket, Translation.DELETE)) {
             var writable = VisibleKeys.of(bucket, Access.WRITE, user);
+            List<VisibleKeys> covered = databases.stream()
+                    .map(each -> VisibleKeys.of(each, Access.WRITE, user))
+                    .toList();
             Supplier<Future<Void>> clear = () -> clears.covers(writable)
                     ? new ClusterWalk(connection, node.clusterKeys(), writable).hide(clears, keyNumber)
                     : new WholeDatabase(connection, writable)
-                            .deleteAtOnce(isOfAll ? "FLUSHALL" : "FLUSHDB")
-                            .compose(isDone -> isDone ? Future.succeededFuture() : clear(connection, databases, user));
+                            .deleteAtOnce(isOfAll ? "FLUSHALL" : "FLUSHDB", covered, counts)
+                            .compose(isDone -> isDone ? Future.succeededFuture() : clear(connection, covered));
             Supplier<Future<Reply>> flush = () -> clear.get()
                     .onFailure(_ -> connection.pipeline().onRefused(bucket.settings(), Gate.REFUSAL))
                     .map(Reply.OK);
@@ -140,12 +142,11 @@ final class KeyspaceCommands {
         }
     }
 
-    private Future<Void> clear(RespConnection connection, List<CurrentRing.Bucket> databases, @Nullable User user) {
-        var writable = VisibleKeys.of(databases.getFirst(), Access.WRITE, user);
-        Future<Void> first = new ClusterWalk(connection, node.clusterKeys(), writable).clear();
+    private Future<Void> clear(RespConnection connection, List<VisibleKeys> databases) {
+        Future<Void> first = new ClusterWalk(connection, node.clusterKeys(), databases.getFirst()).clear();
         return databases.size() == 1
                 ? first
-                : first.compose(_ -> clear(connection, databases.subList(1, databases.size()), user)
+                : first.compose(_ -> clear(connection, databases.subList(1, databases.size()))
                         .recover(ClusterWalk::afterDeletions));
     }
 

@@ -42,6 +42,9 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
     /** A listing begins again if a node fails that keeps a part of it. */
     private static final int MAX_LISTINGS = 3;
 
+    /** A larger transaction would hold up other writers for more than a second. */
+    private static final int MAX_DELETED_AT_ONCE = 5_000;
+
     /** In other buckets, no transaction spans the shards. */
     public boolean isAvailable() {
         return visible.bucket().isOneUnit()
@@ -70,12 +73,33 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
     /**
      * Deletes the keys within a user's prefixes in one transaction, as a script would. Returns false if they are too
      * many for that, or if the command must be carried out key by key for another reason.
+     *
+     * @param databases the keys that the command covers
      */
-    public Future<Boolean> deleteAtOnce(String command) {
+    public Future<Boolean> deleteAtOnce(String command, List<VisibleKeys> databases, LeaderCounts counts) {
         Rights rights = visible.rights();
         if (rights == null || !isAvailable() || !visible.bucket().settings().isRedis()) {
             return Future.succeededFuture(false);
         }
+        Future<Long> keys = Future.succeededFuture(0L);
+        for (VisibleKeys each : databases) {
+            keys = keys.compose(sum -> sum > MAX_DELETED_AT_ONCE
+                    ? Future.succeededFuture(sum)
+                    : new WholeDatabase(connection, each).countUnlessEmpty(counts).map(more -> sum + more));
+        }
+        return keys.compose(
+                sum -> sum > MAX_DELETED_AT_ONCE ? Future.succeededFuture(false) : deleteAtOnce(command, rights));
+    }
+
+    /** Most databases are empty, which the leaders can tell without a view. */
+    private Future<Long> countUnlessEmpty(LeaderCounts counts) {
+        return counts.exact(visible.bucket().keyNumber())
+                .compose(all -> all.keys() == 0 && all.uncounted().isEmpty()
+                        ? Future.succeededFuture(0L)
+                        : countByListing());
+    }
+
+    private Future<Boolean> deleteAtOnce(String command, Rights rights) {
         var grant = new Grant(
                 List.of(), rights.prefixes(Access.WRITE, visible.bucket().name()));
         var call = new Operation.Call(Words.of(command), List.of(), false, grant);
@@ -91,15 +115,18 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
                         && failed.outcome() == Outcome.NOT_APPLIED);
     }
 
-    /** Adds up the counts of the leaders if they have them all, and otherwise lists the keys. */
+    /** Adds up the counts of the leaders. If one has none, it has them count first, and at last lists the keys. */
     public Future<Long> count(LeaderCounts counts) {
         if (!counts.covers(visible)) {
             return countByListing();
         }
-        return counts.exact(visible.bucket().keyNumber())
-                .compose(
-                        sum -> sum.uncounted().isEmpty() ? run(WholeCommand.COUNT) : Future.succeededFuture(Answer.NIL))
-                .compose(sum -> sum instanceof Answer.Int(long keys) ? Future.succeededFuture(keys) : countByListing());
+        return sumOr(() -> counts.exact(visible.bucket().keyNumber())
+                .compose(sum -> sum.uncounted().isEmpty() ? sumOr(this::countByListing) : countByListing()));
+    }
+
+    private Future<Long> sumOr(Supplier<Future<Long>> otherwise) {
+        return run(WholeCommand.COUNT)
+                .compose(sum -> sum instanceof Answer.Int(long keys) ? Future.succeededFuture(keys) : otherwise.get());
     }
 
     private Future<Long> countByListing() {
