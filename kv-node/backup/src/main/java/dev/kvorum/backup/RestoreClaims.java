@@ -38,9 +38,9 @@ public final class RestoreClaims {
         if (uids.isEmpty() && doubt == Doubt.MAY_HAVE_RUN) {
             throw new BackupFailure(
                     Code.RESTORE_REPEATED,
-                    "nothing was restored, because the cluster was recovered within the last day, and this KVRestore may"
-                            + " have run before that; delete it, or to restore, create it with generateName or run"
-                            + " kvorum restore");
+                    "nothing was restored, because the cluster was recovered within the last day, and this KVRestore"
+                            + " may have run before that; delete it, or to restore, create it with generateName or"
+                            + " run kvorum restore");
         }
         try {
             record(clusters.getLast(), claim);

@@ -80,7 +80,8 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
                 yield new JobInput.Done(id);
             }
             case JobEffect.WriteManifest(long id, var heading, var buckets, var attempts, var restores) -> {
-                restores.forEach(claim -> store.archive().claims().record(heading.ref().clusterId(), claim));
+                restores.forEach(
+                        claim -> store.archive().claims().record(heading.ref().clusterId(), claim));
                 store.archive().complete(heading, buckets, attempts);
                 yield new JobInput.Done(id);
             }

@@ -85,7 +85,9 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
         for (VisibleKeys each : databases) {
             keys = keys.compose(sum -> sum > MAX_DELETED_AT_ONCE
                     ? Future.succeededFuture(sum)
-                    : new WholeDatabase(connection, each).countUnlessEmpty(counts).map(more -> sum + more));
+                    : new WholeDatabase(connection, each)
+                            .countUnlessEmpty(counts)
+                            .map(more -> sum + more));
         }
         return keys.compose(
                 sum -> sum > MAX_DELETED_AT_ONCE ? Future.succeededFuture(false) : deleteAtOnce(command, rights));
@@ -94,9 +96,8 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
     /** Most databases are empty, which the leaders can tell without a view. */
     private Future<Long> countUnlessEmpty(LeaderCounts counts) {
         return counts.exact(visible.bucket().keyNumber())
-                .compose(all -> all.keys() == 0 && all.uncounted().isEmpty()
-                        ? Future.succeededFuture(0L)
-                        : countByListing());
+                .compose(all ->
+                        all.keys() == 0 && all.uncounted().isEmpty() ? Future.succeededFuture(0L) : countByListing());
     }
 
     private Future<Boolean> deleteAtOnce(String command, Rights rights) {
