@@ -431,7 +431,7 @@ final class CommandsIT {
         assertThat(kube.run("restore -b a --database 3").err()).contains("operator does not know --database");
         kube.has("kvrestores_any", "{'kind':'KVRestore','status':{'phase':'Completed','database':3}}");
         assertThat(kube.run("restore -b a --database 3").code()).isZero();
-        assertThat(kube.written()).contains("'database':3");
+        assertThat(kube.written()).contains("'database':3", "'generateName':'manual-");
     }
 
     @Test

@@ -54,8 +54,13 @@ class BackupE2E {
 
         client.call(0, "SET", "changed-1", "newer");
         client.call(0, "DEL", "changed-3");
-        ask("KVRestore", "undo", "backup: latest, bucket: default, prefix: changed-, merge: true");
-        awaitCompleted("kvrestore/undo");
+        ground.apply("""
+                apiVersion: kvorum.dev/v1alpha1
+                kind: KVRestore
+                metadata: {generateName: undo-, name: undo-x7k2p}
+                spec: {cluster: saved, backup: latest, bucket: default, prefix: changed-, merge: true}
+                """, "-n", NAMESPACE);
+        awaitCompleted("kvrestore/undo-x7k2p");
         assertThat(client.call(0, "GET", "changed-1").text()).isEqualTo("newer");
         assertThat(client.call(0, "GET", "changed-3").text()).isEqualTo("new");
     }

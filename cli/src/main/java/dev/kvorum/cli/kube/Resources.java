@@ -18,6 +18,9 @@ import java.util.TreeMap;
 /** The KVCluster of this name, and the objects in its namespace. Each call asks Kubernetes anew. */
 public record Resources(KubeApi api, String namespace, String name) {
 
+    /** Of the end that Kubernetes adds to a {@code generateName}. */
+    private static final int GENERATED_LENGTH = 5;
+
     /** The KVClusters of a namespace, or of all if that is empty, by name. */
     public static List<Resources> clusters(KubeApi api, String namespace) {
         String list = api.get(Kind.KVCLUSTERS.path(namespace))
@@ -134,6 +137,13 @@ public record Resources(KubeApi api, String namespace, String name) {
     /** Creates an object of Kvorum's group; {@code kind} is spelled as in a manifest. */
     public JsonNode create(String kind, String object, JsonNode spec) {
         return Json.parse(api.create(pathOf(kind), manifest(kind, object, spec)));
+    }
+
+    /** The same for a name with a random end, which tells the operator that no manifest in Git has it. */
+    public JsonNode createGenerated(String kind, String object, JsonNode spec) {
+        ObjectNode manifest = manifest(kind, object, spec);
+        manifest.withObject("/metadata").put("generateName", object.substring(0, object.length() - GENERATED_LENGTH));
+        return Json.parse(api.create(pathOf(kind), manifest));
     }
 
     /** What {@link #create} would store. */

@@ -50,11 +50,10 @@ abstract class JobCommand extends Subcommand {
         if (!resources().cluster().path("spec").has("backup")) {
             throw new FailedException(resources().name() + " has no backup store: set its spec.backup.store");
         }
-        JsonNode created = resources()
-                .create(
-                        kind == Kind.KVBACKUPS ? "KVBackup" : "KVRestore",
-                        name,
-                        spec.put("cluster", resources().name()));
+        spec.put("cluster", resources().name());
+        JsonNode created = kind == Kind.KVBACKUPS
+                ? resources().create("KVBackup", name, spec)
+                : resources().createGenerated("KVRestore", name, spec);
         terminal().note("Created " + kind.plural() + "/" + name + ".");
         return follow(asJob(created), () -> asJob(resources().require(kind, name)), waiting);
     }

@@ -14,6 +14,9 @@ import java.util.Set;
 /** The store's record of the KVRestores that have run. */
 public final class RestoreClaims {
 
+    /** In place of a uid. */
+    private static final String REFUSED = "refused";
+
     private final Carrier carrier;
 
     RestoreClaims(Carrier carrier) {
@@ -29,23 +32,28 @@ public final class RestoreClaims {
         List<String> uids = clusters.stream()
                 .flatMap(cluster -> namesIn(directory(cluster, claim)).stream())
                 .toList();
+        if (uids.contains(REFUSED) || (uids.isEmpty() && doubt == Doubt.MAY_HAVE_RUN)) {
+            // Git would create it again when the doubt has ended.
+            recordIfPossible(clusters.getLast(), new RestoreClaim(claim.manifest(), REFUSED));
+            throw new BackupFailure(
+                    Code.RESTORE_REPEATED,
+                    "nothing was restored, because this KVRestore may have run before the cluster was recovered;"
+                            + " delete it, also from Git, or to restore, use generateName or run kvorum restore");
+        }
         if (uids.stream().anyMatch(uid -> !uid.equals(BackupRef.escaped(claim.uid())))) {
             throw new BackupFailure(
                     Code.RESTORE_REPEATED,
                     "nothing was restored, because the store has the record of a KVRestore of this name and spec;"
                             + " delete this one, or to restore again, create it under another name");
         }
-        if (uids.isEmpty() && doubt == Doubt.MAY_HAVE_RUN) {
-            throw new BackupFailure(
-                    Code.RESTORE_REPEATED,
-                    "nothing was restored, because the cluster was recovered within the last day, and this KVRestore"
-                            + " may have run before that; delete it, or to restore, create it with generateName or"
-                            + " run kvorum restore");
-        }
+        recordIfPossible(clusters.getLast(), claim);
+    }
+
+    /** A store that is full or read-only must not prevent an undo. The next backup writes the record of that. */
+    private void recordIfPossible(String cluster, RestoreClaim claim) {
         try {
-            record(clusters.getLast(), claim);
+            record(cluster, claim);
         } catch (BackupFailure failure) {
-            // A store that is full or read-only must not prevent an undo. The next backup writes the record.
             if (failure.code().mayPass()) {
                 throw failure;
             }

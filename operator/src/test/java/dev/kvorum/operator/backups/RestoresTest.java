@@ -114,6 +114,23 @@ class RestoresTest {
     }
 
     @Test
+    void aSavedCopyOfAGeneratedNameDoesNotRun() {
+        run("existing: Overwrite");
+        KVRestore copy = ground.api.get(KVRestore.class, "undo");
+        copy.setStatus(null);
+        copy.setMetadata(new ObjectMetaBuilder()
+                .withName("undo")
+                .addToAnnotations("kvorum.dev/job", "kvrestore/undo/former-uid:generated")
+                .build());
+        ground.jobs.forgetAll();
+
+        ground.api.put(copy);
+        ground.runUntilIdle();
+
+        assertThat(demo.restore()).isEqualTo("FAILED RestoreRepeated");
+    }
+
+    @Test
     void aSavedCopyDoesNotRunInAClusterThatHasForgottenTheJob() {
         run("existing: Overwrite");
         KVRestore copy = ground.api.get(KVRestore.class, "undo");

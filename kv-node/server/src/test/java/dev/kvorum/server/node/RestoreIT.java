@@ -282,7 +282,7 @@ class RestoreIT {
     }
 
     /** As when a KVRestore is still in Git after a disaster. */
-    private static void repeatAKvRestoreOfTheSource(LoopbackNodes copy) {
+    private static void repeatAKvRestoreOfTheSource(LoopbackNodes copy) throws Exception {
         String order =
                 "{'name':'kvrestore/%s','bucket':'default','prefix':'k1','existing':'overwrite'}".replace('\'', '"');
         assertThat(job(source, "restores", order.formatted("undo/first-uid:ab")).getString("phase"))
@@ -297,6 +297,10 @@ class RestoreIT {
         assertThat(job(copy, "restores", order.formatted("old/fourth-uid:ab")).encode())
                 .contains("failed", "restore_repeated", "generateName");
         assertThat(redis(copy, "GET k1")).containsExactly("$5 newer");
+
+        try (Stream<Path> records = Files.walk(directory.resolve("store"))) {
+            assertThat(records).as("the refusal outlasts the doubt").anyMatch(file -> file.endsWith("refused"));
+        }
 
         job(copy, "restores", order.formatted("old-x7k2p/fifth-uid:generated"));
         assertThat(redis(copy, "GET k1")).containsExactly("$1 1");

@@ -21,6 +21,8 @@ import java.util.regex.Pattern;
  */
 public record Repetition(JobRequest wish) {
 
+    private static final String GENERATED = ":generated";
+
     /** The annotation with the name of the job. */
     private static final String MARK = "kvorum.dev/job";
 
@@ -34,7 +36,7 @@ public record Repetition(JobRequest wish) {
     static String digest(KVRestore restore) {
         String prefix = restore.getMetadata().getGenerateName();
         if (prefix != null && restore.getMetadata().getName().matches(Pattern.quote(prefix) + "[a-z0-9]{5}")) {
-            return ":generated";
+            return GENERATED;
         }
         KVRestoreSpec spec = restore.getSpec();
         Object[] fields = {
@@ -68,7 +70,7 @@ public record Repetition(JobRequest wish) {
                         .filter(origin -> wish.made().toEpochMilli() < origin.restoredAtMs())
                         .map(_ -> "it was created before the cluster was recovered from a backup"))
                 .map(why -> "nothing was restored, because " + why
-                        + "; delete it, or to restore again, create it under another name")
+                        + "; delete it, also from Git, or to restore again, use generateName")
                 .map(why -> wish.in(JobStatus.Phase.FAILED, new Remark(Reason.RESTORE_REPEATED, why), jobs.now()));
     }
 
@@ -89,11 +91,11 @@ public record Repetition(JobRequest wish) {
         return marked().isEmpty() ? metadata().getLabels().containsKey(OF_VELERO) : repeats(marked());
     }
 
-    /** The jobs of 0.4.0 have no digest. */
+    /** The jobs of 0.4.0 have no digest, and a copy may have lost its {@code generateName}. */
     private boolean repeats(String job) {
         return job.startsWith(JobRequest.OF_RESTORES + metadata().getName() + "/")
                 && !job.startsWith(JobRequest.jobName(wish.resource()))
-                && (!job.contains(":") || job.endsWith(digest((KVRestore) wish.resource())));
+                && (!job.contains(":") || job.endsWith(GENERATED) || job.endsWith(digest((KVRestore) wish.resource())));
     }
 
     private String marked() {

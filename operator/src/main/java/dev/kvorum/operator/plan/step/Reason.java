@@ -115,7 +115,7 @@ public enum Reason {
     RESTORE_COMPLETED("A KVRestore has written all its keys."),
     BACKUP_PARTIAL("Some shards had too few replicas, so the backup may lack acknowledged writes."),
     RESTORE_PARTIAL("A KVRestore has left data out, or has found no key."),
-    RESTORE_REPEATED("A KVRestore was created again, as by GitOps or Velero, and does not run."),
+    RESTORE_REPEATED("A KVRestore may have run before, as when GitOps creates it again, and does not run."),
     BACKUP_OLD("Two scheduled times have passed since the last completed backup started."),
     NO_BACKUP("No backup has completed yet, or the requested one is not in the store."),
     REHEARSAL_FAILED("A restore test (rehearsal) failed, and no backup has completed since."),

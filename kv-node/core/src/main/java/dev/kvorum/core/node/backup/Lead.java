@@ -51,6 +51,7 @@ final class Lead {
     private long nextAtMs = Long.MIN_VALUE;
     private int failures;
     private boolean hasGivenUp;
+    private boolean hasDeclared;
 
     Lead(Desk desk, Assignment assignment, Purge purge) {
         this.desk = desk;
@@ -242,17 +243,22 @@ final class Lead {
                                         number,
                                         claim,
                                         lineage().clusters(),
-                                        mayComeWithRecovery(keys) ? Doubt.MAY_HAVE_RUN : Doubt.NONE),
+                                        mayHaveRun(keys, manifest) ? Doubt.MAY_HAVE_RUN : Doubt.NONE),
                                 JobInput.Done.class,
                                 _ -> onAllowed(basis, manifest, point)),
                         () -> onAllowed(basis, manifest, point));
     }
 
-    /** Whether the restore could harm a bucket, and arrives as soon after a recovery as the manifests of Git do. */
-    private boolean mayComeWithRecovery(JobOrder.@Nullable Selection keys) {
+    /**
+     * Whether the restore could harm a bucket, and may stem from before a recovery: it reads a lost cluster's backup,
+     * or arrives as soon as the manifests of Git do.
+     */
+    private boolean mayHaveRun(JobOrder.@Nullable Selection keys, Manifest manifest) {
         Bootstrap.Origin origin = lineage().origin();
         return origin != null
-                && job().askedAtMs() < origin.restoredAtMs() + REAPPLIED_WITHIN_MS
+                && (lineage().ancestors().contains(manifest.heading().ref().clusterId())
+                        || job().askedAtMs() < origin.restoredAtMs() + REAPPLIED_WITHIN_MS)
+                && !hasDeclared
                 && keys != null
                 && named(desk.state().buckets(), keys.into()).isPresent();
     }
@@ -262,6 +268,7 @@ final class Lead {
         JobOrder.Selection keys = job().order().selection();
         if (keys != null && named(desk.state().buckets(), keys.into()).isEmpty()) {
             BucketSettings source = named(manifest.buckets(), keys.bucket()).orElseThrow();
+            hasDeclared = true;
             submit(new JobChange.Declare(job().id(), source, desk.seen().clusterMs()));
             return;
         }
