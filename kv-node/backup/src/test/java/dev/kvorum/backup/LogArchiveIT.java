@@ -14,7 +14,10 @@ import dev.kvorum.core.backup.log.Point;
 import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.backup.log.Timeline;
 import dev.kvorum.core.lane.log.Deletions;
+import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.RedisConfig;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.keys.backup.Place;
 import dev.kvorum.keys.backup.StoreSettings;
@@ -77,6 +80,24 @@ class LogArchiveIT {
         }
         assertThat(log.names()).containsExactly(SAMPLE.name());
         assertThat(log.read(SAMPLE.name())).isEqualTo(SAMPLE);
+    }
+
+    @Test
+    void aManifestOfLevel23KeepsItsForm() throws IOException {
+        var name = new PointName(7, 9_000, SAMPLE.name().base(), PointName.Link.BEGINS, true, 0, 8_000);
+        RedisConfig config = RedisConfig.NONE
+                .declaring(new TreeMap<>(Map.of(RedisSetting.SLOW_US, "5")))
+                .setting(new TreeMap<>(Map.of(RedisSetting.SLOW_ENTRIES, "6")));
+        BucketSettings bucket = BucketSettings.shardedRedis("cart").asPrivate().with(config);
+        var point = new Point(name, List.of(), List.of(), List.of(bucket), 23);
+
+        log.write(point);
+
+        try (InputStream kept = Objects.requireNonNull(getClass().getResourceAsStream("/level-23-point.json"))) {
+            assertThat(store.resolve(PATHS.manifest(name))).hasBinaryContent(kept.readAllBytes());
+        }
+        assertThat(log.names()).containsExactly(name);
+        assertThat(log.read(name)).isEqualTo(point);
     }
 
     @Test

@@ -2,7 +2,9 @@ package dev.kvorum.server.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kvorum.core.lane.clear.ClearMarks;
 import dev.kvorum.core.ring.BucketSettings;
+import dev.kvorum.core.ring.RedisSetting;
 import dev.kvorum.storage.NodeStorage;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,6 +24,18 @@ class SeventeenthFormatIT {
                     .containsExactly(
                             BucketSettings.redis("default"),
                             BucketSettings.shardedRedis("cart").asPrivate());
+        }
+    }
+
+    /** This sample was killed amid a {@code FLUSHDB}, after {@code CONFIG SET slowlog-max-len 7}. */
+    @Test
+    void aSettingOfRedisAndTheIntentToClearAreKept(@TempDir Path directory) throws IOException {
+        try (NodeStorage storage = SampleVolumes.open("/seventeenth-format-flush.zip", 17, "standalone", directory)) {
+            BucketSettings bucket =
+                    SampleVolumes.authority(storage, "standalone").buckets().getFirst();
+            assertThat(bucket.config().get(RedisSetting.SLOW_ENTRIES)).isEqualTo("7");
+            assertThat(SampleVolumes.journals(storage).stream().flatMap(journal -> journal.objects().stream()))
+                    .anyMatch(stored -> ClearMarks.isIntent(stored.key()));
         }
     }
 }
