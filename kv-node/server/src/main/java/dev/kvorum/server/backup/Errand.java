@@ -29,9 +29,11 @@ final class Errand implements Pacing {
     public boolean spend(long more) {
         bytes.addAndGet(more);
         long restMs = restMsAfter.applyAsLong(more);
-        return restMs == 0
-                ? !abandoned.isDone()
-                : await(new CompletableFuture<Boolean>().completeOnTimeout(true, restMs, TimeUnit.MILLISECONDS));
+        return restMs == 0 ? !abandoned.isDone() : rest(restMs);
+    }
+
+    boolean rest(long restMs) {
+        return await(new CompletableFuture<Boolean>().completeOnTimeout(true, restMs, TimeUnit.MILLISECONDS));
     }
 
     /** Returns false, possibly early, if the task is abandoned. */

@@ -16,7 +16,6 @@ import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.lane.cut.CutResult;
 import dev.kvorum.core.node.backup.JobEffect;
 import dev.kvorum.core.node.backup.JobInput;
-import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.SlotRange;
 import dev.kvorum.keys.InvalidKeys;
@@ -24,9 +23,9 @@ import dev.kvorum.keys.backup.BackupFiles;
 import dev.kvorum.keys.backup.BackupSettings;
 import dev.kvorum.server.background.JobPace;
 import dev.kvorum.server.data.Cuts;
-import dev.kvorum.server.data.Loop;
+import dev.kvorum.server.door.AuthorityControl;
 import dev.kvorum.server.door.NodeView;
-import dev.kvorum.server.door.ReplySink;
+import dev.kvorum.server.door.Requests;
 import dev.kvorum.server.restore.WriteBack;
 import dev.kvorum.storage.NodeStorage;
 import dev.kvorum.storage.transfer.SlotExport;
@@ -34,8 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,11 +42,12 @@ import org.slf4j.LoggerFactory;
  *
  * @param cuts the writes of a restore enter at the first of its loops
  */
-public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace, Lock largeTurn) {
+public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace, RestoreWrites writes) {
     private static final Logger LOG = LoggerFactory.getLogger(StoreWork.class);
 
-    public StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace) {
-        this(node, storage, cuts, pace, new ReentrantLock(true));
+    public StoreWork(
+            NodeView node, Supplier<NodeStorage> storage, Cuts cuts, JobPace pace, AuthorityControl authority) {
+        this(node, storage, cuts, pace, new RestoreWrites(authority));
     }
 
     Archive open(BackupFiles files) {
@@ -146,7 +144,8 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         long takenMs = source.point() == null
                 ? manifest.heading().beganMs()
                 : source.point().timeMs();
-        RestoreCounts tally = new WriteBack(node, this::submit, storage.get(), largeTurn)
+        Requests requests = writes.through(cuts.loops().getFirst(), task.beganMs(), errand);
+        RestoreCounts tally = new WriteBack(node, requests, storage.get(), writes.largeTurn)
                 .send(chain, task.slots(), rewrite, takenMs, task.beganMs(), errand);
         Findings findings = tally.findings();
         if (manifest.heading().partial()
@@ -155,10 +154,5 @@ public record StoreWork(NodeView node, Supplier<NodeStorage> storage, Cuts cuts,
         }
         return new JobInput.RangeRead(
                 task.task(), tally.written(), errand.bytes(), tally.unfit().count(), tally.kept(), findings);
-    }
-
-    private void submit(ClientRequest request, ReplySink sink) {
-        Loop loop = cuts.loops().getFirst();
-        loop.context().runOnContext(here -> loop.submit(request, sink));
     }
 }

@@ -163,7 +163,7 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
         this.contexts = contexts;
         this.processEnd = new ProcessEnd(vertx, this::store, halt);
         this.ownCluster = new OwnCluster(config, contexts.control(), control, this, processEnd);
-        var work = new StoreWork(this, this::store, cuts(), new JobPace(background));
+        var work = new StoreWork(this, this::store, cuts(), new JobPace(background), ownCluster);
         this.jobs = new JobShell(
                 contexts.control(),
                 config.doors().keyring(),

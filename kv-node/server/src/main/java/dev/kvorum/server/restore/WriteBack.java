@@ -38,7 +38,7 @@ import java.util.Objects;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Function;
 
-/** Sends keys of a backup into the running cluster, as ordinary writes. May be used by several threads. */
+/** Sends keys of a backup into the running cluster, as ordinary writes. */
 public final class WriteBack {
 
     private static final Operation READ = new Operation.Read();
@@ -49,7 +49,7 @@ public final class WriteBack {
     private final Requests requests;
     private final NodeStorage storage;
 
-    /** {@code requests} must take calls from any thread. The node's restores share {@code largeTurn}. */
+    /** {@code requests} must take calls from this thread. The node's restores share {@code largeTurn}. */
     public WriteBack(NodeView node, Requests requests, NodeStorage storage, Lock largeTurn) {
         this.largeTurn = largeTurn;
         this.node = node;
