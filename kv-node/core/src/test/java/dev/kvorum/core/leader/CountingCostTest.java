@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class CountingCostTest {
     }
 
     @Test
-    void frequentEstimatesOfExpiringKeysTakeATwentiethOfTheLanesTime() {
+    void frequentEstimatesOfAFewExpiringKeysCauseNoFurtherScan() {
         long begunMs = nodes.nowMs();
         while (nodes.nowMs() < begunMs + 20_000) {
             for (int shard = 0; shard < SHARDS; shard++) {
@@ -65,7 +66,22 @@ class CountingCostTest {
             run(250);
         }
 
-        assertThat(pagesRead).isBetween(3 * SHARDS, SHARDS + 20_000 / 20 / pageMs);
+        assertThat(pagesRead).isEqualTo(SHARDS);
+    }
+
+    @Test
+    void frequentEstimatesOfManyExpiringKeysTakeATwentiethOfTheLanesTime() {
+        pageMs = 50;
+        List<Key> keys = keysOf(0).limit(1_100).toList();
+        long begunMs = nodes.nowMs();
+        for (int turn = 0; turn < 12; turn++) {
+            keys.forEach(key -> nodes.submit(DOOR, key, ThreeLanes.put(1, new Expiry.After(100))));
+            run(200);
+            ask(0, Accuracy.ESTIMATE);
+            run(100);
+        }
+
+        assertThat((long) pagesRead).isBetween(2L, 1 + (nodes.nowMs() - begunMs) / 20 / pageMs);
     }
 
     @ParameterizedTest
@@ -148,12 +164,14 @@ class CountingCostTest {
         write(shard, 1, expiry);
     }
 
-    private void write(int shard, int bytes, Expiry expiry) {
-        Key key = IntStream.iterate(0, number -> number + 1)
+    private static Stream<Key> keysOf(int shard) {
+        return IntStream.iterate(0, number -> number + 1)
                 .mapToObj(number -> ThreeLanes.key("k" + number))
-                .filter(one -> slots(shard).contains(one.slot()))
-                .findFirst()
-                .orElseThrow();
+                .filter(one -> slots(shard).contains(one.slot()));
+    }
+
+    private void write(int shard, int bytes, Expiry expiry) {
+        Key key = keysOf(shard).findFirst().orElseThrow();
         assertThat(nodes.reply(nodes.submit(DOOR, key, ThreeLanes.put(bytes, expiry)))
                         .failure())
                 .isNull();
