@@ -126,7 +126,12 @@ class CrossSlotIT extends OnRealNodes {
                 four.add(new SnapshotClient(nodes.host(i % 3)));
                 four.getLast().take("k");
             }
-            assertThat(fifth.attempt("k")).startsWith("-ERR snapshot_refused").contains("too many snapshots");
+            // A node that holds no part of one of them refuses only while it rests, and may answer first.
+            awaitTrue("the limit is named", () -> {
+                String refusal = fifth.attempt("k");
+                assertThat(refusal).startsWith("-ERR snapshot_refused");
+                return refusal.contains("too many snapshots");
+            });
             four.removeLast().close();
             fifth.take("k");
         } finally {

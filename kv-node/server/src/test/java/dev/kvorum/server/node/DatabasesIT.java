@@ -239,12 +239,12 @@ class DatabasesIT extends OnRealNodes {
 
     private void aUserWithPrefixesSeesAndFlushesOnlyThose() {
         var right = JsonObject.of("bucket", "redis", "prefix", "own:", "allow", List.of("read", "write"));
-        var user = JsonObject.of("defaultBucket", "redis", "password", password("eve"), "rights", List.of(right));
-        admin.ask(0, "PUT", "users/eve", user.encode());
-        awaitTrue("it can log in", () -> ask(1, login("eve")).contains("+OK"));
+        var user = JsonObject.of("defaultBucket", "redis", "password", password("owner"), "rights", List.of(right));
+        admin.ask(0, "PUT", "users/owner", user.encode());
+        awaitTrue("it can log in", () -> ask(1, login("owner")).contains("+OK"));
         assertThat(ask(0, "MSET own:a 1 own:b 1 other 1;SELECT 1;SET own:c 1")).containsOnly("+OK");
 
-        assertThat(ask(1, login("eve") + ";DBSIZE;KEYS *a;FLUSHDB;DBSIZE;SELECT 1;DBSIZE;SELECT 2;FLUSHALL"))
+        assertThat(ask(1, login("owner") + ";DBSIZE;KEYS *a;FLUSHDB;DBSIZE;SELECT 1;DBSIZE;SELECT 2;FLUSHALL"))
                 .containsExactly("+OK", ":2", "*1 $5 own:a", "+OK", ":0", "+OK", ":1", "+OK", "+OK");
         assertThat(ask(0, "KEYS *;SELECT 1;DBSIZE")).containsExactly("*1 $5 other", "+OK", ":0");
     }
