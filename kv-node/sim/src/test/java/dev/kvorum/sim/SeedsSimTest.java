@@ -65,6 +65,7 @@ class SeedsSimTest {
             SWARM, 8104413, a late copy of an earlier Join ended the recording of a node, which broke the change log
             SWARM, 7900953, the simulated network let a node without power read a frame
             SWARM, 7927076, a fault that shortens a cut also made a base forget its dead keys
+            SWARM, 430, the checker read from a bucket number that a forced recovery had skipped
             SWARM, 2513, a rehearsal failed because the base of the newest point had just expired
             SWARM, 5276, the same for the first manifests on that base
             SWARM, 8944, the log went on without a base, which had expired beside the manifest of a failed backup
