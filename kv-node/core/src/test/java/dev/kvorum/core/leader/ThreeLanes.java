@@ -197,6 +197,8 @@ final class ThreeLanes {
     /** Those that fail at once, as if their shard had no majority. */
     Predicate<TransactionMessage> fails = _ -> false;
 
+    ErrorCode failsWith = ErrorCode.QUORUM_UNAVAILABLE;
+
     final List<Runnable> withheld = new ArrayList<>();
 
     /** Runs whenever node 0 looks up a key. */
@@ -611,7 +613,7 @@ final class ThreeLanes {
         Runnable submit = () -> tell(node, new ReplicationInput.Submit(-request.id(), request.request()));
         TransactionMessage message = ((Operation.Participate) request.request().operation()).message();
         if (fails.test(message)) {
-            var failed = ClientReply.Failed.notApplied(ErrorCode.QUORUM_UNAVAILABLE, "no majority");
+            var failed = ClientReply.Failed.notApplied(failsWith, "no majority");
             tell(node, new ReplicationInput.Replied(request.id(), failed));
         } else if (withholds.test(message)) {
             withheld.add(submit);

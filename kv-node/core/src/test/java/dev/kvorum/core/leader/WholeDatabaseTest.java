@@ -7,6 +7,7 @@ import dev.kvorum.core.lane.ReplicationInput;
 import dev.kvorum.core.lane.WatchMessage;
 import dev.kvorum.core.node.scan.ViewReader;
 import dev.kvorum.core.request.ClientReply;
+import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.KeyFilter;
 import dev.kvorum.core.request.Outcome;
 import dev.kvorum.core.request.TransactionMessage;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The transactions that lock a whole database of a sharded Redis. The keys a and b lie in different shards. */
 class WholeDatabaseTest {
@@ -204,6 +206,19 @@ class WholeDatabaseTest {
         nodes.run(3_000);
 
         assertThat(nodes.reply(count).failure()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNT", "CLEAR"})
+    void aCommandOutlastsShardsThatAreTooSlowToLock(WholeCommand command) {
+        nodes.failsWith = ErrorCode.TIMEOUT;
+        nodes.fails = TransactionMessage.LockDatabase.class::isInstance;
+        long request = submit(command);
+        nodes.run(8_000);
+        nodes.fails = _ -> false;
+        nodes.run(4_000);
+
+        assertThat(nodes.reply(request).failure()).isNull();
     }
 
     private long longestWriteMs(int duringMs) {

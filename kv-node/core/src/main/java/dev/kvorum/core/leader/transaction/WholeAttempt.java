@@ -210,9 +210,15 @@ final class WholeAttempt implements Try {
             boolean isClosed = ((ClientReply.Participated) reply).answer() == Status.CLOSED;
             rest(isClosed ? Participant.CLOSED : BUSY, Integer.MAX_VALUE);
         } else {
-            int patienceMs = failed.code() == ErrorCode.OVERLOADED ? Integer.MAX_VALUE : LEADER_MS;
-            rest(Failed.notApplied(failed.code(), failed.detail()), patienceMs);
+            rest(Failed.notApplied(failed.code(), failed.detail()), isOnlySlow(failed) ? Integer.MAX_VALUE : LEADER_MS);
         }
+    }
+
+    /** Nodes that have just started often miss the short time for a lock. A late reader harms nobody. */
+    private boolean isOnlySlow(Failed failed) {
+        boolean wasSurveyed = lockedSinceMs != Long.MAX_VALUE;
+        return failed.code() == ErrorCode.OVERLOADED
+                || (failed.code() == ErrorCode.TIMEOUT && (wasSurveyed || !command.clears()));
     }
 
     private void rest(Failed why, int patienceMs) {
