@@ -211,8 +211,8 @@ final class Recovery {
     }
 
     /** Whether at least R replicas of the key's shard are up and complete, so that a quorum read must succeed. */
-    /** A recovery by force marks the numbers of buckets that were never declared as deleted. */
     private boolean isReadable(Key key) {
+        // A recovery by force marks the numbers of buckets that were never declared as deleted.
         return chaos.newest().knowsBucket(key.bucket())
                 && !chaos.newest().buckets().get(key.bucket()).isDeleted()
                 && voters(shardOf(key)).size() >= world.settings().read();
