@@ -72,14 +72,19 @@ class SnapshotIT extends OnServers {
     }
 
     @Test
-    void aQuorumBucketIsExportedWhileItIsQuietAndOtherwiseOnlyLive() throws IOException {
+    void aQuorumBucketIsExportedWhileItIsQuietAndOtherwiseOnlyLive() {
         fill("first", 1);
-        Path file = Files.writeString(directory.resolve("keys.jsonl"), "former");
+        Path file = directory.resolve("keys.jsonl");
         // Not even the values show these writes.
         whileWriting("first", (client, _) -> client.ask("SET", "k7", 1), () -> {
-            Run refused = run("export", "-b", "first", "--to", file.toString());
-            assertThat(refused.code()).isOne();
-            assertThat(refused.err()).contains("clients are writing to the quorum bucket first", "--live");
+            // An export rightly succeeds if the writer happens to make no write between its two cuts.
+            Servers.await(() -> {
+                Files.writeString(file, "former");
+                Run export = run("export", "-b", "first", "--to", file.toString());
+                return export.code() == 1
+                        && export.err().contains("clients are writing to the quorum bucket first")
+                        && export.err().contains("--live");
+            });
             assertThat(numbers("first", "--live")).hasSize(KEYS);
             assertThat(numbers("first", "--prefix", "k8")).hasSize(111);
         });
