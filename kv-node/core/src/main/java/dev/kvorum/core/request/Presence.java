@@ -37,8 +37,8 @@ public final class Presence {
     /**
      * @param loop the event loop that reads the connection
      * @param openedMs when the host took the connection, which may be long before the process did
-     * @param hasClosed whether the client's close has reached the host, even behind unread bytes. It is asked only
-     *     around a stall, and on any thread
+     * @param hasClosed whether the client's close has reached the host, even behind unread bytes. It is seldom
+     *     asked, and on any thread
      */
     public Presence(LoopStalls loop, long openedMs, BooleanSupplier hasClosed) {
         this(loop, openedMs, hasClosed, () -> false);
@@ -62,6 +62,11 @@ public final class Presence {
             closedMs = nowMs;
             noteIfGone(loop, nowMs);
         }
+    }
+
+    /** Whether the client has closed at least its sending side, in a stall or not. */
+    public boolean hasClosed() {
+        return closedMs != OPEN || hasClosed.getAsBoolean();
     }
 
     /** For the connection's own event loop. */

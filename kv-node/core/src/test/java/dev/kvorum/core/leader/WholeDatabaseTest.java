@@ -209,16 +209,18 @@ class WholeDatabaseTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"COUNT", "CLEAR"})
-    void aCommandOutlastsShardsThatAreTooSlowToLock(WholeCommand command) {
-        nodes.failsWith = ErrorCode.TIMEOUT;
+    @EnumSource(names = {"OVERLOADED", "TIMEOUT", "QUORUM_UNAVAILABLE"})
+    void aClearingIsNotTriedLongerThanClientsWait(ErrorCode obstacle) {
+        nodes.failsWith = obstacle;
         nodes.fails = TransactionMessage.LockDatabase.class::isInstance;
-        long request = submit(command);
-        nodes.run(8_000);
+        long clearing = submit(WholeCommand.CLEAR);
+        nodes.run(5_000);
         nodes.fails = _ -> false;
-        nodes.run(4_000);
 
-        assertThat(nodes.reply(request).failure()).isNull();
+        assertThat(nodes.reply(clearing).failure())
+                .extracting(ClientReply.Failed::code, ClientReply.Failed::outcome)
+                .containsExactly(obstacle, Outcome.NOT_APPLIED);
+        assertThat(call("EXISTS a b")).isEqualTo(Answer.integer(2));
     }
 
     private long longestWriteMs(int duringMs) {

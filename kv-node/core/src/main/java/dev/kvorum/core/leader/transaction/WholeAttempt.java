@@ -82,7 +82,7 @@ final class WholeAttempt implements Try {
     private static final int REST_TIMES = 4;
 
     /** A failover takes less, and many clients wait for 5 s. */
-    private static final int LEADER_MS = 1_000;
+    private static final int PATIENCE_MS = 1_000;
 
     private static final class Part {
         final SlotRange slots;
@@ -208,21 +208,17 @@ final class WholeAttempt implements Try {
             owner.fail(Failed.notApplied(failed.code(), failed.detail()));
         } else if (failed == null) {
             boolean isClosed = ((ClientReply.Participated) reply).answer() == Status.CLOSED;
-            rest(isClosed ? Participant.CLOSED : BUSY, Integer.MAX_VALUE);
+            rest(isClosed ? Participant.CLOSED : BUSY);
         } else {
-            rest(Failed.notApplied(failed.code(), failed.detail()), isOnlySlow(failed) ? Integer.MAX_VALUE : LEADER_MS);
+            rest(Failed.notApplied(failed.code(), failed.detail()));
         }
     }
 
-    /** Nodes that have just started often miss the short time for a lock. A late reader harms nobody. */
-    private boolean isOnlySlow(Failed failed) {
-        boolean wasSurveyed = lockedSinceMs != Long.MAX_VALUE;
-        return failed.code() == ErrorCode.OVERLOADED
-                || (failed.code() == ErrorCode.TIMEOUT && (wasSurveyed || !command.clears()));
-    }
-
-    private void rest(Failed why, int patienceMs) {
-        owner.rest(why, REST_TIMES * Math.min(heldMs(), DatabaseLocks.ANSWER_MS), patienceMs);
+    /** Rule W6. A late reader harms nobody, and keeps its age. */
+    private void rest(Failed why) {
+        boolean mayWait = !command.clears() && why.code() == ErrorCode.OVERLOADED;
+        long restMs = REST_TIMES * Math.min(heldMs(), DatabaseLocks.ANSWER_MS);
+        owner.rest(why, restMs, mayWait ? Integer.MAX_VALUE : PATIENCE_MS);
     }
 
     @Override
@@ -290,7 +286,7 @@ final class WholeAttempt implements Try {
                 return;
             }
             if (!owner.isWhole() || coordination.participant().isClosed()) {
-                rest(Participant.CLOSED, Integer.MAX_VALUE);
+                rest(Participant.CLOSED);
                 return;
             }
             switch (coordination.journal().offer(this)) {

@@ -12,6 +12,7 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
+import dev.kvorum.core.request.WholeCommand;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import java.util.Collection;
@@ -165,7 +166,8 @@ public final class Pipeline {
     /** Submits the only request of a command that {@linkplain Connection#runAlone runs alone}. */
     public void submitAlone(ClientRequest request, Consumer<ClientReply> sink) {
         turnNs = shell.nowNs();
-        Request one = new Request(request, shell, sink).byKey();
+        Store store = WholeCommand.of(request.operation()) == null ? shell : new WholeTries(shell, this::isStopped);
+        Request one = new Request(request, store, sink).byKey();
         one.waitsForClient = false;
         enterAlone(one);
     }

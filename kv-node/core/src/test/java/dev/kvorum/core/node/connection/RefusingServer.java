@@ -28,6 +28,8 @@ final class RefusingServer implements Shell {
 
     private record Timer(long dueUs, long number, Runnable task) {}
 
+    ClientReply.Failed refusal = ClientReply.Failed.notApplied(ErrorCode.BUCKET_FULL, "the bucket is full");
+
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparingLong(Timer::dueUs).thenComparingLong(Timer::number));
     private final Presence presence = new Presence(new LoopStalls(), 0, () -> false);
@@ -84,7 +86,7 @@ final class RefusingServer implements Shell {
     @Override
     public void submit(ClientRequest request, Consumer<ClientReply> sink) {
         submitted++;
-        sink.accept(ClientReply.Failed.notApplied(ErrorCode.BUCKET_FULL, "the bucket is full"));
+        sink.accept(refusal);
     }
 
     @Override
