@@ -14,9 +14,6 @@ import java.util.Set;
 /** The store's record of the KVRestores that have run. */
 public final class RestoreClaims {
 
-    /** In place of a uid. */
-    private static final String REFUSED = "refused";
-
     private final Carrier carrier;
 
     RestoreClaims(Carrier carrier) {
@@ -32,13 +29,12 @@ public final class RestoreClaims {
         List<String> uids = clusters.stream()
                 .flatMap(cluster -> namesIn(directory(cluster, claim)).stream())
                 .toList();
-        if (uids.contains(REFUSED) || (uids.isEmpty() && doubt == Doubt.MAY_HAVE_RUN)) {
-            // Git would create it again when the doubt has ended.
-            recordIfPossible(clusters.getLast(), new RestoreClaim(claim.manifest(), REFUSED));
+        if (uids.isEmpty() && doubt == Doubt.MAY_HAVE_RUN) {
             throw new BackupFailure(
                     Code.RESTORE_REPEATED,
                     "nothing was restored, because this KVRestore may have run before the cluster was recovered;"
-                            + " delete it, also from Git, or to restore, use generateName or run kvorum restore");
+                            + " delete it, also from Git, or to restore, use generateName, name a time or a backup's id"
+                            + " from after the recovery, or run kvorum restore");
         }
         if (uids.stream().anyMatch(uid -> !uid.equals(BackupRef.escaped(claim.uid())))) {
             throw new BackupFailure(

@@ -68,6 +68,7 @@ public final class RestoreWrites {
 
     private boolean isRunning(long beganMs) {
         return authority.authority().state().jobs().current().stream()
-                .anyMatch(job -> job.is(JobOrder.Kind.RESTORE, Job.Phase.RUNNING) && job.beganAtMs() == beganMs);
+                .filter(job -> job.is(JobOrder.Kind.RESTORE, Job.Phase.RUNNING))
+                .anyMatch(job -> job.beganAtMs() == beganMs && !job.tally().isWhole());
     }
 }

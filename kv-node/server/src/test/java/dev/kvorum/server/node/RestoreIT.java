@@ -298,10 +298,6 @@ class RestoreIT {
                 .contains("failed", "restore_repeated", "generateName");
         assertThat(redis(copy, "GET k1")).containsExactly("$5 newer");
 
-        try (Stream<Path> records = Files.walk(directory.resolve("store"))) {
-            assertThat(records).as("the refusal outlasts the doubt").anyMatch(file -> file.endsWith("refused"));
-        }
-
         job(copy, "restores", order.formatted("old-x7k2p/fifth-uid:generated"));
         assertThat(redis(copy, "GET k1")).containsExactly("$1 1");
     }

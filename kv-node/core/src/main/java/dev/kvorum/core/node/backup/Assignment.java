@@ -4,6 +4,8 @@ import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.Setback;
+import dev.kvorum.core.ring.NodeId;
+import java.util.Set;
 
 /** The current job in one phase: for how long it has been quiet, and what this node tells the authority of failures. */
 final class Assignment {
@@ -11,7 +13,9 @@ final class Assignment {
     private static final int MAX_TRIES = 3;
 
     private final Desk desk;
+    private final Set<NodeId> firstAlive;
     private Job job;
+    private boolean mayShareRanges;
     private long advancedAtMs;
     private long complainAtMs;
     private long complaint = Desk.NO_TASK;
@@ -20,6 +24,8 @@ final class Assignment {
     Assignment(Desk desk, Job job) {
         this.desk = desk;
         this.job = job;
+        firstAlive = Set.copyOf(desk.seen().alive());
+        mayShareRanges = !desk.jobs().reports().isEmpty();
         advancedAtMs = desk.nowMs();
         complainAtMs = desk.nowMs();
     }
@@ -33,11 +39,18 @@ final class Assignment {
         if (!next.id().equals(job.id()) || next.phase() != job.phase()) {
             return false;
         }
+        mayShareRanges |= !firstAlive.equals(desk.seen().alive())
+                || (!job.tally().isWhole() && quietMs() >= desk.config.helpAfterMs() / 2);
         if (!next.tally().equals(job.tally())) {
             onAdvanced();
         }
         job = next;
         return true;
+    }
+
+    /** Whether two nodes may have begun one range: members have changed, the job was quiet, or this node is new. */
+    boolean mayShareRanges() {
+        return mayShareRanges;
     }
 
     void onAdvanced() {

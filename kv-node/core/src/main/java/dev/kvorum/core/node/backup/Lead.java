@@ -2,6 +2,7 @@ package dev.kvorum.core.node.backup;
 
 import dev.kvorum.core.authority.state.AuthorityState;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.backup.catalogue.BackupRef;
 import dev.kvorum.core.backup.catalogue.Catalogue;
 import dev.kvorum.core.backup.catalogue.Heading;
 import dev.kvorum.core.backup.catalogue.Lineage;
@@ -23,7 +24,6 @@ import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.ChangeLog;
 import dev.kvorum.core.backup.log.Past;
 import dev.kvorum.core.backup.log.PointName;
-import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.SlotRange;
 import java.time.Instant;
@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  * quiet. Each of these ends with a command, and begins anew if that has no effect.
  */
 final class Lead {
-    private static final long REAPPLIED_WITHIN_MS = 86_400_000;
+    /** A node's lease for a restore's writes, and then their timeout. */
+    private static final long LATE_WRITES_MS = 7_000;
 
     private final Desk desk;
     private final Assignment assignment;
@@ -112,9 +113,14 @@ final class Lead {
         } else if (job().phase() == Phase.WAITING) {
             AuthorityState before = desk.state();
             run(JobEffect.ListStore::new, JobInput.Listed.class, listed -> open(before, listed.catalogue()));
-        } else if (job().tally().isWhole()) {
+        } else if (job().tally().isWhole() && !awaitsLateWrites()) {
             finish();
         }
+    }
+
+    /** A second node may still be writing a range, and would bring back keys that the application deletes. */
+    private boolean awaitsLateWrites() {
+        return job().kind() == Kind.RESTORE && assignment.mayShareRanges() && assignment.quietMs() < LATE_WRITES_MS;
     }
 
     /** A backup that began before the nodes record would be no base of the change log, and another would follow. */
@@ -250,14 +256,15 @@ final class Lead {
     }
 
     /**
-     * Whether the restore could harm a bucket, and may stem from before a recovery: it reads a lost cluster's backup,
-     * or arrives as soon as the manifests of Git do.
+     * Whether the restore could harm a bucket, and may stem from before a recovery: all do but those that name a
+     * time or a backup of the present cluster.
      */
     private boolean mayHaveRun(JobOrder.@Nullable Selection keys, Manifest manifest) {
-        Bootstrap.Origin origin = lineage().origin();
-        return origin != null
-                && (lineage().ancestors().contains(manifest.heading().ref().clusterId())
-                        || job().askedAtMs() < origin.restoredAtMs() + REAPPLIED_WITHIN_MS)
+        BackupRef source = manifest.heading().ref();
+        boolean isNamed = job().order().atMs().orElse(JobOrder.ANY_TIME) != JobOrder.ANY_TIME
+                || desk.jobs().presentId(job().order().backup()).equals(source.id());
+        return lineage().origin() != null
+                && !(isNamed && source.clusterId().equals(lineage().clusterId()))
                 && !hasDeclared
                 && keys != null
                 && named(desk.state().buckets(), keys.into()).isPresent();

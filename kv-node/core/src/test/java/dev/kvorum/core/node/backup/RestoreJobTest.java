@@ -18,6 +18,7 @@ import dev.kvorum.core.backup.job.RestoreClaim;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.backup.log.Baseline;
 import dev.kvorum.core.backup.log.PointName;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
 import java.util.ArrayList;
@@ -113,6 +114,44 @@ class RestoreJobTest {
         assertThat(nodes.cluster.state.buckets())
                 .extracting(BucketSettings::name)
                 .doesNotContain("copy");
+    }
+
+    @Test
+    void aRecoveredClusterDoubtsEachKvRestoreThatNamesNoBackupOfItsOwn() {
+        nodes.origin = new Bootstrap.Origin(List.of("lost"), BackupRef.idAt(0, 0), List.of(), List.of(), 1);
+        nodes.nowMs += 30 * 86_400_000L;
+        List<RestoreClaim.Doubt> doubts = new ArrayList<>();
+        nodes.fault = (_, task) -> {
+            if (task instanceof JobEffect.Claim claim) {
+                doubts.add(claim.doubt());
+            }
+            return null;
+        };
+        var keys = new JobOrder.Selection("default", "", "default", true);
+
+        for (String source : List.of("latest", backup)) {
+            String name = "kvrestore/undo/" + doubts.size() + ":ab";
+            nodes.run(new JobOrder(JobOrder.Kind.RESTORE, name, false, source, JobOrder.ANY_TIME, keys));
+        }
+
+        assertThat(doubts).containsExactly(RestoreClaim.Doubt.MAY_HAVE_RUN, RestoreClaim.Doubt.NONE);
+    }
+
+    @Test
+    void aRestoreWhoseRangesHaveChangedHandsCompletesOnlyAfterTheLastWritesOfBoth() {
+        nodes.fail(JobEffect.ReadRange.class, Code.STORE_SLOW);
+        String id = nodes.ask(restoreInto("default"));
+        nodes.pass(3);
+        nodes.alive.removeLast();
+        nodes.fault = Runners.Fault.NONE;
+        while (!nodes.job(id).tally().isWhole()) {
+            nodes.pass(1);
+        }
+
+        nodes.pass(5);
+        assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.RUNNING);
+        nodes.pass(3);
+        assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
     }
 
     @Test

@@ -22,6 +22,7 @@ import dev.kvorum.core.backup.job.Jobs;
 import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.lane.cut.CutOrder;
 import dev.kvorum.core.lane.cut.CutResult;
+import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.NodeId;
 import dev.kvorum.core.ring.SlotRange;
@@ -59,6 +60,7 @@ final class Runners {
 
     Fault fault = Fault.NONE;
     Lineage.Scope scope = Lineage.Scope.CLUSTER;
+    Bootstrap.@Nullable Origin origin;
     int faults;
     long keepMs = Long.MAX_VALUE;
     long nowMs = 1_000_000;
@@ -138,7 +140,7 @@ final class Runners {
 
     /** Each second has one tick. The first node that is alive leads. */
     void pass(int seconds) {
-        var policy = new JobInput.Policy(3_600_000, keepMs, "", null, scope);
+        var policy = new JobInput.Policy(3_600_000, keepMs, "", origin, scope);
         for (int second = 0; second < seconds; second++) {
             nowMs += 1_000;
             for (NodeId node : alive) {
