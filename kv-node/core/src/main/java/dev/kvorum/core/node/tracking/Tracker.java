@@ -18,7 +18,7 @@ import java.util.function.ToLongFunction;
  * of them uses it. Buckets are named by the key number of all their databases.
  *
  * <p>A <b>mark</b> orders events on this loop. The shell takes one before a request begins, and hands it in with the
- * keys that the reply shows. After each call and each answer, it must call {@link #settle}.
+ * keys that the reply shows. After each call and each burst of answers, it must call {@link #settle}.
  */
 public final class Tracker {
 

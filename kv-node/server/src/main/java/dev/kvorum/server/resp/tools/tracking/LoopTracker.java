@@ -34,6 +34,7 @@ final class LoopTracker implements TrackingShell {
     private final Holding memory;
     private final ArrayDeque<Runnable> afterwards = new ArrayDeque<>();
     private boolean isSettling;
+    private boolean awaitsSettling;
     private boolean isTicking;
 
     LoopTracker(RespLoop loop, NodeView node, IntSupplier loops, IntToLongFunction maxKeys) {
@@ -108,8 +109,19 @@ final class LoopTracker implements TrackingShell {
                         question,
                         answer -> Inquiries.execute(loop.context(), () -> {
                             sink.accept(answer);
-                            settle();
+                            settleAfterOtherAnswers();
                         }));
+    }
+
+    /** All shards answer at about the same time, and settling visits all buckets. */
+    private void settleAfterOtherAnswers() {
+        if (!awaitsSettling) {
+            awaitsSettling = true;
+            Inquiries.execute(loop.context(), () -> {
+                awaitsSettling = false;
+                settle();
+            });
+        }
     }
 
     @Override
