@@ -33,8 +33,8 @@ public final class RestoreClaims {
             throw new BackupFailure(
                     Code.RESTORE_REPEATED,
                     "nothing was restored, because this KVRestore may have run before the cluster was recovered;"
-                            + " delete it, also from Git, or to restore, use generateName, name a time or a backup's id"
-                            + " from after the recovery, or run kvorum restore");
+                            + " delete it, also from Git, or to restore, use generateName or kvorum restore,"
+                            + " or name a state after the recovery in spec.at or spec.backup");
         }
         if (uids.stream().anyMatch(uid -> !uid.equals(BackupRef.escaped(claim.uid())))) {
             throw new BackupFailure(
