@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -186,7 +187,7 @@ class WholeDatabaseTest {
         nodes.run(200);
 
         long clearing = submit(WholeCommand.CLEAR);
-        assertThat(longestWriteMs(3_000)).isZero();
+        assertThat(longestWriteMs(1_500)).isZero();
         nodes.workers = Runnable::run;
         runs.forEach(Runnable::run);
 
@@ -210,17 +211,81 @@ class WholeDatabaseTest {
 
     @ParameterizedTest
     @EnumSource(names = {"OVERLOADED", "TIMEOUT", "QUORUM_UNAVAILABLE"})
-    void aClearingIsNotTriedLongerThanClientsWait(ErrorCode obstacle) {
+    void aClearingGetsNoMoreTimeThanAnyWrite(ErrorCode obstacle) {
         nodes.failsWith = obstacle;
         nodes.fails = TransactionMessage.LockDatabase.class::isInstance;
         long clearing = submit(WholeCommand.CLEAR);
-        nodes.run(5_000);
+        nodes.run(2_000);
         nodes.fails = _ -> false;
 
         assertThat(nodes.reply(clearing).failure())
                 .extracting(ClientReply.Failed::code, ClientReply.Failed::outcome)
                 .containsExactly(obstacle, Outcome.NOT_APPLIED);
         assertThat(call("EXISTS a b")).isEqualTo(Answer.integer(2));
+    }
+
+    @Test
+    void aClearingDoesNotOutlastTheRestAfterASlowLock() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        call("MSET c 1 d 1");
+        long clearing = submit(WholeCommand.CLEAR);
+        nodes.run(2_000);
+        deliverWithheld();
+        nodes.run(3_000);
+
+        assertThat(nodes.reply(clearing).failure()).isNotNull();
+        assertThat(call("EXISTS a b c d")).isEqualTo(Answer.integer(4));
+    }
+
+    @Test
+    void aCountOutlastsShardsThatAreTooSlowToLock() {
+        nodes.failsWith = ErrorCode.TIMEOUT;
+        nodes.fails = TransactionMessage.LockDatabase.class::isInstance;
+        long count = submit(WholeCommand.COUNT);
+        nodes.run(8_000);
+        nodes.fails = _ -> false;
+
+        assertThat(nodes.reply(count).failure()).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COUNT", "PIN"})
+    void aReaderOutlastsAFirstAttemptThatIsSlowInEachStage(WholeCommand command) {
+        nodes.answerTo(submit(WholeCommand.COUNT));
+        nodes.withholds = TransactionMessage.Survey.class::isInstance;
+        long request = submit(command);
+        nodes.run(1_500);
+        deliverWithheldButKeep(TransactionMessage.Prepare.class::isInstance);
+        nodes.run(1_500);
+        deliverWithheld();
+
+        assertThat(nodes.reply(request).failure()).isNull();
+    }
+
+    @Test
+    void aCountIsRefusedSoonIfAShardIsAway() {
+        int[] surveys = {0};
+        nodes.fails = message -> message instanceof TransactionMessage.Survey && ++surveys[0] % 8 == 0;
+        long count = submit(WholeCommand.COUNT);
+        nodes.run(100);
+
+        assertThat(nodes.isAnswered(count)).isTrue();
+        assertThat(nodes.reply(count).failure())
+                .extracting(ClientReply.Failed::code)
+                .isEqualTo(ErrorCode.QUORUM_UNAVAILABLE);
+    }
+
+    @Test
+    void noSurveyBeginsBeforeASlowShardHasAnsweredTheLast() {
+        int[] surveys = {0};
+        nodes.failsWith = ErrorCode.OVERLOADED;
+        nodes.fails = message -> message instanceof TransactionMessage.Survey && ++surveys[0] % 8 == 1;
+        nodes.withholds = TransactionMessage.Survey.class::isInstance;
+
+        submit(WholeCommand.COUNT);
+        nodes.run(1_500);
+
+        assertThat(surveys[0]).isEqualTo(8);
     }
 
     private long longestWriteMs(int duringMs) {
@@ -266,7 +331,13 @@ class WholeDatabaseTest {
     }
 
     private void deliverWithheld() {
-        nodes.withholds = _ -> false;
-        nodes.withheld.forEach(Runnable::run);
+        deliverWithheldButKeep(_ -> false);
+    }
+
+    private void deliverWithheldButKeep(Predicate<TransactionMessage> next) {
+        List<Runnable> due = List.copyOf(nodes.withheld);
+        nodes.withheld.clear();
+        nodes.withholds = next;
+        due.forEach(Runnable::run);
     }
 }

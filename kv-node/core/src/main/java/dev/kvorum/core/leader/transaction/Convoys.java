@@ -429,11 +429,16 @@ final class Convoys {
         }
 
         @Override
-        public void rest(Failed why, long restMs, int patienceMs) {
+        public void rest(Failed why, long restMs) {
             pause(why);
             beginsAtMs += restMs;
-            if (members.getFirst().prolongedMs() < patienceMs) {
-                behindLongUntilMs = beginsAtMs + BEHIND_LONG_MS;
+            onProgress();
+        }
+
+        @Override
+        public void onProgress() {
+            if (sharesLocks) {
+                behindLongUntilMs = Math.max(beginsAtMs, here.nowMs()) + BEHIND_LONG_MS;
             }
         }
 

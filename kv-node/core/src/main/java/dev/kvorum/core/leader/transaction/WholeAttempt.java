@@ -51,8 +51,11 @@ final class WholeAttempt implements Try {
 
         boolean isWhole();
 
-        /** Aborts, and begins again after this time. The deadlines move on, until they have moved by the patience. */
-        void rest(Failed why, long restMs, int patienceMs);
+        /** Aborts, and begins again after this time. */
+        void rest(Failed why, long restMs);
+
+        /** Lets the deadlines of readers move on for a while (rule W6). */
+        void onProgress();
 
         void fail(Failed why);
 
@@ -81,9 +84,6 @@ final class WholeAttempt implements Try {
     /** Rule W5. */
     private static final int REST_TIMES = 4;
 
-    /** A failover takes less, and many clients wait for 5 s. */
-    private static final int PATIENCE_MS = 1_000;
-
     private static final class Part {
         final SlotRange slots;
         boolean wasAskedToLock;
@@ -110,6 +110,7 @@ final class WholeAttempt implements Try {
     private final WholeCommand command;
     private final int bucket;
     private final List<Part> parts = new ArrayList<>();
+    private final long begunMs;
     private long lockedSinceMs = Long.MAX_VALUE;
     private long time;
     private Achieved achieved = Achieved.NOTHING;
@@ -125,6 +126,7 @@ final class WholeAttempt implements Try {
         this.first = members.getFirst().key();
         this.command = Objects.requireNonNull(WholeCommand.of(members.getFirst().operation()));
         this.bucket = command.bucketOf(first);
+        this.begunMs = here.nowMs();
     }
 
     @Override
@@ -169,7 +171,11 @@ final class WholeAttempt implements Try {
     }
 
     private long heldMs() {
-        return lockedSinceMs == Long.MAX_VALUE ? 0 : here.nowMs() - lockedSinceMs;
+        return here.nowMs() - lockedSinceMs;
+    }
+
+    private boolean isSurveying() {
+        return lockedSinceMs == Long.MAX_VALUE;
     }
 
     private void answerReaders() {
@@ -202,23 +208,26 @@ final class WholeAttempt implements Try {
         return new ClientReply.Answered(answer, List.of(), 0, achieved);
     }
 
-    private void onRefused(ClientReply reply) {
-        Failed failed = reply.failure();
-        if (failed != null && (failed.code() == ErrorCode.POSSIBLE_LOSS || failed.code() == ErrorCode.STORAGE_FULL)) {
-            owner.fail(Failed.notApplied(failed.code(), failed.detail()));
-        } else if (failed == null) {
-            boolean isClosed = ((ClientReply.Participated) reply).answer() == Status.CLOSED;
-            rest(isClosed ? Participant.CLOSED : BUSY);
-        } else {
-            rest(Failed.notApplied(failed.code(), failed.detail()));
-        }
+    /** A shard that only changes its leader keeps the survey waiting. One without a majority refuses at once. */
+    private boolean isHopeless(Failed failed) {
+        return switch (failed.code()) {
+            case POSSIBLE_LOSS, STORAGE_FULL -> true;
+            case QUORUM_UNAVAILABLE -> isSurveying() && here.nowMs() - begunMs < UNHURRIED_MS / 2;
+            default -> false;
+        };
     }
 
-    /** Rule W6. A late reader harms nobody, and keeps its age. */
+    private static Failed causeOf(ClientReply refusal) {
+        Failed failed = refusal.failure();
+        if (failed != null) {
+            return Failed.notApplied(failed.code(), failed.detail());
+        }
+        return ((ClientReply.Participated) refusal).answer() == Status.CLOSED ? Participant.CLOSED : BUSY;
+    }
+
     private void rest(Failed why) {
-        boolean mayWait = !command.clears() && why.code() == ErrorCode.OVERLOADED;
-        long restMs = REST_TIMES * Math.min(heldMs(), DatabaseLocks.ANSWER_MS);
-        owner.rest(why, restMs, mayWait ? Integer.MAX_VALUE : PATIENCE_MS);
+        long restMs = isSurveying() ? here.nowMs() - begunMs : REST_TIMES * heldMs();
+        owner.rest(why, Math.min(restMs, REST_TIMES * DatabaseLocks.ANSWER_MS));
     }
 
     @Override
@@ -244,6 +253,7 @@ final class WholeAttempt implements Try {
         private final Runnable next;
         private final ArrayDeque<Part> toAsk = new ArrayDeque<>(parts);
         private int awaited;
+        private @Nullable Failed refusal;
 
         Stage(Function<Part, TransactionMessage> messages, int timeoutMs, Runnable next) {
             this.messages = messages;
@@ -252,13 +262,17 @@ final class WholeAttempt implements Try {
         }
 
         void goOn() {
-            while (!toAsk.isEmpty() && awaited < MAX_REQUESTS) {
+            owner.onProgress();
+            while (!toAsk.isEmpty() && awaited < MAX_REQUESTS && (refusal == null || isSurveying())) {
                 Part part = toAsk.remove();
                 awaited++;
                 ask(part, messages.apply(part), timeoutMs, this::onReply);
             }
-            if (awaited == 0) {
+            if (refusal == null && awaited == 0) {
                 next.run();
+            } else if (refusal != null && (awaited == 0 || !isSurveying())) {
+                // Surveys that did not wait for all answers would pile up at a slow node.
+                rest(refusal);
             }
         }
 
@@ -270,8 +284,11 @@ final class WholeAttempt implements Try {
                 here.recorder.follow(done.interval());
                 achieved = by;
             } else {
-                onRefused(reply);
-                return;
+                refusal = causeOf(reply);
+                if (isHopeless(refusal)) {
+                    owner.fail(refusal);
+                    return;
+                }
             }
             awaited--;
             goOn();

@@ -12,7 +12,6 @@ import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
 import dev.kvorum.core.request.Operation;
 import dev.kvorum.core.request.Outcome;
-import dev.kvorum.core.request.WholeCommand;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Key;
 import java.util.Collection;
@@ -163,11 +162,15 @@ public final class Pipeline {
         enterJoined(new Request(request, shell, sink));
     }
 
+    /** The shell, except that it repeats commands on a whole database while shards are slow. */
+    public Store patientStore() {
+        return new WholeTries(shell, this::isStopped);
+    }
+
     /** Submits the only request of a command that {@linkplain Connection#runAlone runs alone}. */
     public void submitAlone(ClientRequest request, Consumer<ClientReply> sink) {
         turnNs = shell.nowNs();
-        Store store = WholeCommand.of(request.operation()) == null ? shell : new WholeTries(shell, this::isStopped);
-        Request one = new Request(request, store, sink).byKey();
+        Request one = new Request(request, patientStore(), sink).byKey();
         one.waitsForClient = false;
         enterAlone(one);
     }

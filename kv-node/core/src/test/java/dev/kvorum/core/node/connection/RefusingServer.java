@@ -29,6 +29,7 @@ final class RefusingServer implements Shell {
     private record Timer(long dueUs, long number, Runnable task) {}
 
     ClientReply.Failed refusal = ClientReply.Failed.notApplied(ErrorCode.BUCKET_FULL, "the bucket is full");
+    int delayMs;
 
     private final PriorityQueue<Timer> timers =
             new PriorityQueue<>(Comparator.comparingLong(Timer::dueUs).thenComparingLong(Timer::number));
@@ -86,7 +87,11 @@ final class RefusingServer implements Shell {
     @Override
     public void submit(ClientRequest request, Consumer<ClientReply> sink) {
         submitted++;
-        sink.accept(refusal);
+        if (delayMs == 0) {
+            sink.accept(refusal);
+        } else {
+            var _ = after(delayMs, () -> sink.accept(refusal));
+        }
     }
 
     @Override

@@ -51,9 +51,18 @@ class WholeTriesTest {
     }
 
     @Test
-    void patienceEndsWithinFifteenSeconds() {
+    void aCountOutlastsElections() {
+        server.delayMs = 2_000;
+        submit(WholeCommand.COUNT, LAST);
+        server.passTime(30_000_000);
+
+        assertThat(replies).isEmpty();
+    }
+
+    @Test
+    void patienceEndsWithinAMinute() {
         submit(WholeCommand.PIN, SLOW);
-        server.passTime(15_000_000);
+        server.passTime(60_000_000);
 
         assertThat(replies).containsExactly(SLOW);
     }

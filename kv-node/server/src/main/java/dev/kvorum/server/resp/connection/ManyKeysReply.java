@@ -150,7 +150,7 @@ final class ManyKeysReply extends CommandTimer.TimedReply implements Pipeline.Ma
                 && maySplitUnit()
                 && Objects.requireNonNull(loop.node().founded()).has(Feature.DATABASE_LOCKS)) {
             var detail = readsValues() ? ViewReader.Detail.VALUES : ViewReader.Detail.EXISTENCE;
-            moment = new ReadsOfOneMoment(responder.shell, loop.views(), detail);
+            moment = new ReadsOfOneMoment(pipeline.patientStore(), loop.views(), detail);
         }
         if ((moment != null || bucket.crossSlot()) && found[0] < keys.length) {
             var all = new Operation.Program(steps, List.of(), Operation.Program.OnUnmet.GO_ON);
