@@ -288,6 +288,37 @@ class WholeDatabaseTest {
         assertThat(surveys[0]).isEqualTo(8);
     }
 
+    @Test
+    void aCountOutlastsAnIntentInDoubt() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        nodes.fails = TransactionMessage.Ask.class::isInstance;
+        call("MSET a 2 b 2");
+        nodes.run(2_000);
+        long count = submit(WholeCommand.COUNT);
+        nodes.run(1_000);
+        nodes.fails = _ -> false;
+        deliverWithheld();
+
+        assertThat(nodes.reply(count).failure()).isNull();
+    }
+
+    @Test
+    void clearingsThatRunOutOfTimeOneByOneLeaveWritersMostOfTheTime() {
+        nodes.withholds = TransactionMessage.Commit.class::isInstance;
+        call("MSET c 1 d 1");
+        int prompt = 0;
+        for (int step = 0; step < 400; step++) {
+            if (step % 10 == 0) {
+                submit(WholeCommand.CLEAR);
+            }
+            long write = nodes.submit(DOOR, "INCR b");
+            nodes.run(30);
+            prompt += nodes.isAnswered(write) ? 1 : 0;
+        }
+
+        assertThat(prompt).isGreaterThan(280);
+    }
+
     private long longestWriteMs(int duringMs) {
         long longestMs = 0;
         for (long endMs = nodes.nowMs() + duringMs; nodes.nowMs() < endMs; nodes.run(20)) {

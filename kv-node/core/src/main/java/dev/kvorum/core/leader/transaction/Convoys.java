@@ -482,7 +482,11 @@ final class Convoys {
                     begin();
                 }
             } else if (!isWhole()) {
-                restart();
+                if (attempt instanceof WholeAttempt locking) {
+                    locking.rest(obstacle);
+                } else {
+                    restart();
+                }
             }
         }
 

@@ -75,7 +75,7 @@ final class DatabaseLocks {
         if (obstacle != null) {
             job.answer(obstacle);
         } else if (inTheWay.stream().anyMatch(branch -> branch.isInDoubt)) {
-            job.answer(KeyLocks.IN_DOUBT);
+            job.answer(busy("waits to hear how a transaction has ended"));
         } else if (longRuns.isLongIn(survey.bucket())) {
             awaitedUntilMs.put(Key.baseOf(survey.bucket()), here.nowMs() + ASKS_AGAIN_MS);
             job.answerAtOnce(Status.PENDING_LONG);

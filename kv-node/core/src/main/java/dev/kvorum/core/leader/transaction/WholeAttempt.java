@@ -225,7 +225,7 @@ final class WholeAttempt implements Try {
         return ((ClientReply.Participated) refusal).answer() == Status.CLOSED ? Participant.CLOSED : BUSY;
     }
 
-    private void rest(Failed why) {
+    void rest(Failed why) {
         long restMs = isSurveying() ? here.nowMs() - begunMs : REST_TIMES * heldMs();
         owner.rest(why, Math.min(restMs, REST_TIMES * DatabaseLocks.ANSWER_MS));
     }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 /**
  * Repeats a command on a whole database while its shards are busy or slow, as they are after a start (rule W6). Only
- * the client's node can do that for a clearing, because it must end when the client has given up.
+ * the client's node knows when the client has given up. A clearing must not run then, nor the writes behind a reader.
  */
 record WholeTries(Shell shell, BooleanSupplier isStopped) implements Store {
     /** The last try of a reader may add 17 s, and that of a clearing 2 s. */
@@ -41,7 +41,7 @@ record WholeTries(Shell shell, BooleanSupplier isStopped) implements Store {
                 return;
             }
             var _ = shell.after(PAUSE_MS, () -> {
-                if (isStopped.getAsBoolean() || (writes && shell.presence().hasClosed())) {
+                if (isStopped.getAsBoolean() || shell.presence().hasClosed()) {
                     sink.accept(reply);
                 } else {
                     submit(request, sink, untilMs);

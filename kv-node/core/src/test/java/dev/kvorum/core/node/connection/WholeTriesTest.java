@@ -19,9 +19,8 @@ class WholeTriesTest {
     private final List<ClientReply> replies = new ArrayList<>();
 
     @Test
-    void aCountOutlastsASilentCoordinatorAndTheEndOfItsClientsSending() {
+    void aCountOutlastsASilentCoordinator() {
         submit(WholeCommand.COUNT, Failed.unknown(ErrorCode.TIMEOUT, "no answer"));
-        server.presence().onClosed(0);
         server.passTime(10_000_000);
         server.refusal = LAST;
         server.passTime(1_000_000);
