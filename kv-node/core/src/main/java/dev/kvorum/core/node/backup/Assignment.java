@@ -6,6 +6,7 @@ import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The current job in one phase: for how long it has been quiet, and what this node tells the authority of failures. */
 final class Assignment {
@@ -24,7 +25,7 @@ final class Assignment {
     Assignment(Desk desk, Job job) {
         this.desk = desk;
         this.job = job;
-        firstAlive = Set.copyOf(desk.seen().alive());
+        firstAlive = new TreeSet<>(desk.seen().alive());
         mayShareRanges = !desk.jobs().reports().isEmpty();
         advancedAtMs = desk.nowMs();
         complainAtMs = desk.nowMs();
