@@ -53,6 +53,21 @@ class RespDoorLimitsIT {
         }
     }
 
+    @Test
+    void aClientThatHasClosedLeavesItsPlaceToOneOther() {
+        int port = fixture.listen(door(Map.of("KVORUM_CONNECTIONS", "1")));
+        fixture.run(fixture.requests::hold);
+        try (RawSocket leaving = new RawSocket(port).send("SET k v\r\n").endSending();
+                RawSocket second = new RawSocket(port)) {
+            assertThat(second.send("PING\r\n").read(7)).isEqualTo("+PONG\r\n");
+            try (RawSocket third = new RawSocket(port)) {
+                assertThat(third.readAll()).startsWith("-BUSY overloaded");
+            }
+            fixture.run(fixture.requests::release);
+            assertThat(leaving.readAll()).isNotEmpty();
+        }
+    }
+
     /**
      * While a process is paused, the kernel still accepts connections and commands for it. If the pause outlasts the
      * request timeout, the node must close such a connection, because its client may have given up.

@@ -30,6 +30,11 @@ public final class Acceptor {
     private final Set<RespConnection> unsettled = new LinkedHashSet<>();
     private Runnable stopSweeps = () -> {};
 
+    /** At least so many of the open connections were closed by their clients. */
+    private long leaving;
+
+    private long countsAtMs = Long.MIN_VALUE;
+
     public Acceptor(RespLoop loop, DoorSettings config, Interpreter commands) {
         this.loop = loop;
         this.config = config;
@@ -64,7 +69,7 @@ public final class Acceptor {
 
     /** Admits a new connection, which {@code prepare} sees before its first command, or turns it away. */
     public void onConnection(NetSocket socket, BiConsumer<RespConnection, NetSocketInternal> prepare) {
-        if (open.size() >= config.now().connections()) {
+        if (isFull()) {
             turnAway(socket, config.now().connections() + " connections are open");
             return;
         }
@@ -90,7 +95,21 @@ public final class Acceptor {
         loop.meter().connections(open.size());
     }
 
+    /** When thousands reconnect, the loop meets their new connections before it has ended the former ones. */
+    private boolean isFull() {
+        int most = config.now().connections();
+        if (open.size() - leaving >= most && loop.nowMs() >= countsAtMs) {
+            countsAtMs = loop.nowMs() + SWEEP_MS;
+            leaving = open.keySet().stream()
+                    .filter(connection -> connection.presence().hasClosed())
+                    .limit(most)
+                    .count();
+        }
+        return open.size() - leaving >= most;
+    }
+
     private void onClosed(CommandReader reader) {
+        leaving = Math.max(0, leaving - 1);
         RespConnection connection = reader.connection;
         if (open.remove(connection) != null) {
             loop.budget().clients().add(-Budget.CONNECTION_BYTES);
