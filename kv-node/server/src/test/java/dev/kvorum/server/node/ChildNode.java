@@ -35,9 +35,11 @@ final class ChildNode implements AutoCloseable {
     private final Shell java;
     private volatile @Nullable Trap trap;
     private volatile Process process;
+    private volatile String lastLine = "";
 
     ChildNode(Path directory, Map<String, String> environment) throws IOException {
-        Path logging = Files.writeString(directory.resolve("logback.xml"), LOGGING);
+        // Each node has its own file, because another may be reading its one just now.
+        Path logging = Files.writeString(Files.createTempFile(directory, "logback", ".xml"), LOGGING);
         // A killed JVM leaves the native libraries that it has unpacked in its temporary directory.
         java = Shell.java(
                         Main.class,
@@ -65,6 +67,7 @@ final class ChildNode implements AutoCloseable {
     }
 
     private void onLine(String line) {
+        lastLine = line;
         Trap set = trap;
         if (set != null && line.contains(set.text())) {
             set.sprung().complete(null);
@@ -88,6 +91,11 @@ final class ChildNode implements AutoCloseable {
 
     void startAgain() throws IOException {
         process = start();
+    }
+
+    @Override
+    public String toString() {
+        return process + ", whose last line is: " + lastLine;
     }
 
     @Override

@@ -75,8 +75,14 @@ class KilledCopiesIT {
             throws Exception {
         for (String step : steps) {
             for (ChildNode victim : List.of(target, source)) {
-                await(cluster, "the source is asked", source.logs("hears Asked"));
-                await(cluster, "the target logs: " + step, target.logs(step).thenRun(victim::kill));
+                try {
+                    await(cluster, "the source is asked", source.logs("hears Asked"));
+                    await(cluster, "the target logs: " + step, target.logs(step).thenRun(victim::kill));
+                } catch (AssertionError stuck) {
+                    throw new AssertionError(
+                            "%s; at '%s', source %s; target %s".formatted(stuck.getMessage(), step, source, target),
+                            stuck);
+                }
                 victim.startAgain();
             }
         }
