@@ -57,6 +57,8 @@ class SeedsSimTest {
             POINTS, 4616, the checker took a later renewal in the same round for the result of a commit
             POINTS, 770193, a new leader adopted an older object of a key that a staged change had replaced
             POINTS, 771759, the recovery had no time for a move at 64 KiB a second
+            SWARM, 7047, the checker awaited an expiry that was set before the clocks went back
+            SWARM, 7441, the same
             SWARM, 7703553, the checker of contended transactions began while a link was half open
             SWARM, 7704219, the checker missed an abort that had deleted the intent in its own round
             SWARM, 7704232, a backup expired as it completed, because a cancelled one passed for the newest

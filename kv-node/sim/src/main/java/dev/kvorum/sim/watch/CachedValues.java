@@ -43,11 +43,7 @@ final class CachedValues {
     }
 
     boolean hasExpiringValue() {
-        return values.values().stream().anyMatch(cached -> expires(cached.object));
-    }
-
-    private static boolean expires(KvObject object) {
-        return object.newest(0) != null && object.newest(Long.MAX_VALUE) == null;
+        return values.values().stream().anyMatch(cached -> histories.expiresSoon(cached.object));
     }
 
     void checkAge(long nowUs) {

@@ -74,14 +74,12 @@ public final class ExpirySubscriber implements Audience {
         }
     }
 
-    /** Called after the faults, while no client reads. All expiries of the leader bucket are short. */
+    /** Called after the faults, while no client reads. */
     public void awaitDeletions(Patience patience) {
         for (Key key : wantsEvents() && histories.areWhole() ? histories.keys() : List.<Key>of()) {
             patience.until("the expired value of " + key + " is deleted (L8)", STEP_US, () -> {
                 KvObject last = histories.since(key, Long.MAX_VALUE).getFirst();
-                return last.newest(0) == null
-                        || last.newest(Long.MAX_VALUE) != null
-                        || swept.contains(new StoredObject(key, last));
+                return !histories.expiresSoon(last) || swept.contains(new StoredObject(key, last));
             });
         }
     }

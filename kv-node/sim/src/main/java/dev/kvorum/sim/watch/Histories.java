@@ -21,6 +21,8 @@ import java.util.stream.Stream;
 
 /** The decided states of each key of the leader bucket. */
 public final class Histories {
+    private static final long SOON_MS = 30_000;
+
     private record State(KvObject object, long decidedUs, long formerRoundTime) {}
 
     private record Promise(long us, Predicate<KvObject> isKeptBy) {}
@@ -128,6 +130,19 @@ public final class Histories {
 
     boolean hasTimeFallen() {
         return world.witness().hasTimeFallen();
+    }
+
+    /** All TTLs are short. But as in Redis, an expiry that was set before the clocks went back keeps its time. */
+    boolean expiresSoon(KvObject object) {
+        long soonMs = hasTimeFallen() ? latestClusterMs() + SOON_MS : Long.MAX_VALUE;
+        return object.newest(0) != null && object.newest(soonMs) == null;
+    }
+
+    private long latestClusterMs() {
+        return world.nodes().stream()
+                .flatMap(node ->
+                        node.machines().stream().map(lane -> lane.clocks().clusterMs(node.nowMs())))
+                .reduce(0L, Math::max);
     }
 
     /** A single replica may show a round that its disk has skipped, before it has stored the objects. */
