@@ -69,6 +69,11 @@ public final class Presence {
         return closedMs != OPEN || hasClosed.getAsBoolean();
     }
 
+    /** Whether the event loop has seen the client close at least its sending side, at this time or earlier. */
+    public boolean hadClosedAt(long ms) {
+        return closedMs <= ms;
+    }
+
     /** For the connection's own event loop. */
     public State state(long nowMs) {
         noteIfGone(loop, nowMs);

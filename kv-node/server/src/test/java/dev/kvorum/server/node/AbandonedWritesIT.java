@@ -13,14 +13,15 @@ import dev.kvorum.server.data.Loop;
 import dev.kvorum.server.door.Stall;
 import dev.kvorum.server.net.Http2Client;
 import dev.kvorum.server.net.Presences;
+import dev.kvorum.testkit.Pause;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,27 @@ class AbandonedWritesIT extends OnRealNodes {
         assertThat(abandonInAnUnsentFrame()).isEqualTo(Presence.ABANDONED);
 
         assertThat(ask(1, "EXISTS key0 key1999 put reset; EXISTS kept waiting")).containsExactly(":0", ":2");
+    }
+
+    @Test
+    void aFlushDoesNotBeginLongAfterItsClientHasClosed() throws Exception {
+        start(Map.of("KVORUM_REQUEST_TIMEOUT_MS", "1000"));
+        nodes.foundAll();
+        nodes.awaitFeature(Feature.REPLY_ROOM);
+        nodes.awaitFirstHomes();
+        set(1, "kept", "v".repeat(10_000));
+
+        try (Socket late = resp()) {
+            // The flush waits behind the replies that the client does not read yet.
+            sendAndShutDown(late, "GET kept\r\n".repeat(4_000) + "FLUSHDB\r\n");
+            Pause.of(Duration.ofMillis(1_500));
+            assertThat(rest(late).lines()).last().asString().contains("this flush was not run");
+        }
+        assertThat(call(1, "EXISTS", "kept")).isEqualTo(":1\r\n");
+        try (Socket prompt = resp()) {
+            sendAndShutDown(prompt, "FLUSHDB\r\n");
+            assertThat(rest(prompt)).isEqualTo("+OK\r\n");
+        }
     }
 
     private void abandonInSockets() throws IOException {
@@ -105,10 +127,7 @@ class AbandonedWritesIT extends OnRealNodes {
     }
 
     private static void outlastAStall() {
-        long untilNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LoopStalls.MIN_MS + 50);
-        while (System.nanoTime() < untilNs) {
-            LockSupport.parkNanos(untilNs - System.nanoTime());
-        }
+        Pause.of(Duration.ofMillis(LoopStalls.MIN_MS + 50));
     }
 
     private Socket resp() throws IOException {

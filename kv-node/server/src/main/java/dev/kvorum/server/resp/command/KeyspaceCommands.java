@@ -130,12 +130,14 @@ final class KeyspaceCommands {
             List<VisibleKeys> covered = databases.stream()
                     .map(each -> VisibleKeys.of(each, Access.WRITE, user))
                     .toList();
+            var whole = new WholeDatabase(connection, writable);
             Supplier<Future<Void>> clear = () -> clears.covers(writable)
                     ? new ClusterWalk(connection, node.clusterKeys(), writable).hide(clears, keyNumber)
-                    : new WholeDatabase(connection, writable)
-                            .deleteAtOnce(isOfAll ? "FLUSHALL" : "FLUSHDB", covered, counts)
-                            .compose(isDone -> isDone ? Future.succeededFuture() : clear(connection, covered));
-            Supplier<Future<Reply>> flush = () -> clear.get()
+                    : whole.deleteAtOnce(isOfAll ? "FLUSHALL" : "FLUSHDB", covered, counts)
+                            .compose(isDone -> isDone
+                                    ? Future.succeededFuture()
+                                    : whole.unlessAbandoned(() -> clear(connection, covered)));
+            Supplier<Future<Reply>> flush = () -> whole.unlessAbandoned(clear)
                     .onFailure(_ -> connection.pipeline().onRefused(bucket.settings(), Gate.REFUSAL))
                     .map(Reply.OK);
             connection.listening().writeAlone(bucket, () -> end(connection, flush));

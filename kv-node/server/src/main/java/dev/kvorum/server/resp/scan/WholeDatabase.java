@@ -45,6 +45,9 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
     /** A larger transaction would hold up other writers for more than a second. */
     private static final int MAX_DELETED_AT_ONCE = 5_000;
 
+    private static final Failed ABANDONED = Failed.notApplied(
+            ErrorCode.TIMEOUT, "this flush was not run, because its client closed the connection while it waited");
+
     /** In other buckets, no transaction spans the shards. */
     public boolean isAvailable() {
         return visible.bucket().isOneUnit()
@@ -89,8 +92,20 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
                             .countUnlessEmpty(counts)
                             .map(more -> sum + more));
         }
-        return keys.compose(
-                sum -> sum > MAX_DELETED_AT_ONCE ? Future.succeededFuture(false) : deleteAtOnce(command, rights));
+        return keys.compose(sum -> sum > MAX_DELETED_AT_ONCE
+                ? Future.succeededFuture(false)
+                : unlessAbandoned(() -> deleteAtOnce(command, rights)));
+    }
+
+    /**
+     * Begins a step of a flush, unless it has waited behind others until a request timeout after its client's close.
+     * That client may have written newer keys since. Refusing at the close itself would fail {@code nc}.
+     */
+    public <T> Future<T> unlessAbandoned(Supplier<Future<T>> step) {
+        long lastMs = connection.loop().nowMs() - connection.loop().config().requestTimeoutMs();
+        return connection.presence().hadClosedAt(lastMs)
+                ? Future.failedFuture(new Refusal(ErrorLines.of(ABANDONED)))
+                : step.get();
     }
 
     /** Most databases are empty, which the leaders can tell without a view. */
