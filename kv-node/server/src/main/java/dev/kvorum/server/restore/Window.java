@@ -6,6 +6,7 @@ import dev.kvorum.core.backup.catalogue.BackupFailure.Code;
 import dev.kvorum.core.backup.restore.RestoreCounts;
 import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.command.Programs;
+import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.request.ClientReply;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.ErrorCode;
@@ -21,8 +22,6 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Keeps a bounded number of a restore's writes in flight, and repeats those that fail for now. One thread. */
 final class Window {
-
-    static final int TIMEOUT_MS = 5_000;
 
     private static final int MAX_WRITES = 128;
     private static final int MAX_BYTES = 1 << 20;
@@ -126,7 +125,8 @@ final class Window {
         requests.submit(request, reply::complete);
         // The loops of a node that stops answer nothing.
         var silence = ClientReply.Failed.unknown(ErrorCode.TIMEOUT, "this node gave no answer");
-        return new Sent(request, reply.completeOnTimeout(silence, 2L * TIMEOUT_MS, TimeUnit.MILLISECONDS));
+        return new Sent(
+                request, reply.completeOnTimeout(silence, 2L * JobConfig.WRITE_TIMEOUT_MS, TimeUnit.MILLISECONDS));
     }
 
     /** The first repetition is at once, since all writes of the window may have failed for a cause that is over. */

@@ -10,6 +10,7 @@ import dev.kvorum.core.backup.restore.PagedCopy;
 import dev.kvorum.core.backup.restore.RestoreCounts;
 import dev.kvorum.core.backup.restore.Rewrite;
 import dev.kvorum.core.command.StoredLibraries;
+import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.redis.streams.StreamLog;
 import dev.kvorum.core.redis.tree.PageId;
 import dev.kvorum.core.request.ClientReply;
@@ -159,7 +160,7 @@ public final class WriteBack {
         }
         for (int at = 1; at < values.size() && result.written() > 0; at++) {
             Operation further = Rewrite.beside(values.get(at));
-            var request = new ClientRequest(key, further, first.levels(), Version.EMPTY, 0, Window.TIMEOUT_MS);
+            var request = new ClientRequest(key, further, first.levels(), Version.EMPTY, 0, JobConfig.WRITE_TIMEOUT_MS);
             result = Rewrite.count(key, values, window.ask(request), window.beganMs);
         }
         return result;
@@ -184,6 +185,6 @@ public final class WriteBack {
     }
 
     private static ClientRequest request(Key key, Operation write, Bucket into) {
-        return new ClientRequest(key, write, into.levels(), null, 0, Window.TIMEOUT_MS);
+        return new ClientRequest(key, write, into.levels(), null, 0, JobConfig.WRITE_TIMEOUT_MS);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kvorum.server.restore;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.LoopStalls;
 import dev.kvorum.core.request.Presence;
@@ -14,8 +15,6 @@ import java.util.function.LongSupplier;
  * its writes must not follow those of the application. Used by one thread, which it may block.
  */
 public final class WriteLease implements Requests {
-
-    static final int LEASE_MS = 2_000;
 
     private final Requests loop;
     private final LoopStalls stalls;
@@ -39,7 +38,7 @@ public final class WriteLease implements Requests {
             if (!isRunning.getAsBoolean()) {
                 throw new BackupFailure(BackupFailure.Code.CANCELLED, "the restore has ended");
             }
-            untilMs = nowMs + LEASE_MS;
+            untilMs = nowMs + JobConfig.WRITE_LEASE_MS;
         }
         loop.submit(request.of(new Presence(stalls, nowMs, () -> true)), sink);
     }

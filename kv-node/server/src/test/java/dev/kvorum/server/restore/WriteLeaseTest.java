@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kvorum.core.backup.catalogue.BackupFailure;
+import dev.kvorum.core.node.backup.JobConfig;
 import dev.kvorum.core.request.ClientRequest;
 import dev.kvorum.core.request.Condition;
 import dev.kvorum.core.request.Levels;
@@ -24,7 +25,7 @@ class WriteLeaseTest {
             new Levels(2, 2, Durability.FSYNC, 1),
             null,
             0,
-            Window.TIMEOUT_MS);
+            JobConfig.WRITE_TIMEOUT_MS);
 
     private final List<ClientRequest> sent = new ArrayList<>();
     private final LoopStalls stalls = new LoopStalls();
@@ -42,7 +43,7 @@ class WriteLeaseTest {
         lease.submit(WRITE, _ -> {});
         assertThat(questions).isOne();
 
-        nowMs += WriteLease.LEASE_MS;
+        nowMs += JobConfig.WRITE_LEASE_MS;
         isRunning = false;
 
         assertThatThrownBy(() -> lease.submit(WRITE, _ -> {})).isInstanceOf(BackupFailure.class);

@@ -3,6 +3,7 @@ package dev.kvorum.core.node.backup;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
+import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.ring.NodeId;
 import java.util.Set;
@@ -15,6 +16,7 @@ final class Assignment {
 
     private final Desk desk;
     private final Set<NodeId> firstAlive;
+    private final long foundAtMs;
     private Job job;
     private boolean mayShareRanges;
     private long advancedAtMs;
@@ -26,7 +28,8 @@ final class Assignment {
         this.desk = desk;
         this.job = job;
         firstAlive = new TreeSet<>(desk.seen().alive());
-        mayShareRanges = !desk.jobs().reports().isEmpty();
+        foundAtMs = desk.nowMs();
+        mayShareRanges = !desk.jobs().reports().isEmpty() || desk.seen().clusterMs() - job.beganAtMs() >= youthMs() / 2;
         advancedAtMs = desk.nowMs();
         complainAtMs = desk.nowMs();
     }
@@ -40,8 +43,7 @@ final class Assignment {
         if (!next.id().equals(job.id()) || next.phase() != job.phase()) {
             return false;
         }
-        mayShareRanges |= !firstAlive.equals(desk.seen().alive())
-                || (!job.tally().isWhole() && quietMs() >= desk.config.helpAfterMs() / 2);
+        mayShareRanges |= !firstAlive.equals(desk.seen().alive()) || desk.nowMs() - foundAtMs >= youthMs() / 2;
         if (!next.tally().equals(job.tally())) {
             onAdvanced();
         }
@@ -49,9 +51,26 @@ final class Assignment {
         return true;
     }
 
-    /** Whether two nodes may have begun one range: members have changed, the job was quiet, or this node is new. */
+    /** Whether two nodes may have begun one range: the job is no longer young, or the members have changed. */
     boolean mayShareRanges() {
         return mayShareRanges;
+    }
+
+    /**
+     * A node that misses a member divides the ranges in its own way, and the leader cannot know that. So it takes no
+     * part in a young restore, which the leader completes without waiting for late writes.
+     */
+    boolean holdsBack() {
+        return job.kind() == JobOrder.Kind.RESTORE && desk.nowMs() - foundAtMs < youthMs() && !seesAllMembers();
+    }
+
+    private boolean seesAllMembers() {
+        return desk.state().nodes().values().stream()
+                .allMatch(node -> node.isCurrent() == desk.seen().alive().contains(node.id()));
+    }
+
+    private long youthMs() {
+        return desk.config.helpAfterMs() / 2;
     }
 
     void onAdvanced() {

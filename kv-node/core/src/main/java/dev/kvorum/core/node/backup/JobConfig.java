@@ -21,5 +21,11 @@ public record JobConfig(
         long stalledAfterMs,
         int closedMs,
         long awaitMs) {
+    /** For how long a node writes for a restore after the authority has confirmed that it runs. */
+    public static final int WRITE_LEASE_MS = 2_000;
+
+    /** The timeout of a restore's write. */
+    public static final int WRITE_TIMEOUT_MS = 5_000;
+
     public static final JobConfig STANDARD = new JobConfig(3, 200, 20_000, 120_000, 600_000, 900_000, 1_000, 10_000);
 }

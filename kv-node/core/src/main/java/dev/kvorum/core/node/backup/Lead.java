@@ -42,8 +42,7 @@ import org.jspecify.annotations.Nullable;
  * quiet. Each of these ends with a command, and begins anew if that has no effect.
  */
 final class Lead {
-    /** A node's lease for a restore's writes, and then their timeout. */
-    private static final long LATE_WRITES_MS = 7_000;
+    private static final long LATE_WRITES_MS = JobConfig.WRITE_LEASE_MS + JobConfig.WRITE_TIMEOUT_MS;
 
     private final Desk desk;
     private final Assignment assignment;

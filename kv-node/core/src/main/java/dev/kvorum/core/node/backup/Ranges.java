@@ -72,6 +72,15 @@ final class Ranges {
             }
         }
         lastPlace = Math.max(lastPlace, assignment.quietMs() / desk.config.helpAfterMs());
+        if (!assignment.holdsBack()) {
+            beginMore();
+        }
+        if (!desk.isRunning(report) && isReportDue()) {
+            report();
+        }
+    }
+
+    private void beginMore() {
         if (queue.isEmpty() && desk.nowMs() >= lookAtMs) {
             fillQueue();
         }
@@ -80,9 +89,6 @@ final class Ranges {
             if (place(range) >= 0) {
                 begin(range);
             }
-        }
-        if (!desk.isRunning(report) && isReportDue()) {
-            report();
         }
     }
 

@@ -21,8 +21,12 @@ import dev.kvorum.core.backup.log.PointName;
 import dev.kvorum.core.ring.Bootstrap;
 import dev.kvorum.core.ring.BucketSettings;
 import dev.kvorum.core.ring.Feature;
+import dev.kvorum.core.ring.NodeId;
+import dev.kvorum.core.ring.SlotRange;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -151,6 +155,44 @@ class RestoreJobTest {
         nodes.pass(5);
         assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.RUNNING);
         nodes.pass(3);
+        assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
+    }
+
+    @Test
+    void aRestoreOutwaitsLateWritesAlsoIfOnlyAnotherNodeMissesAMember() {
+        List<NodeId> members = List.copyOf(nodes.alive);
+        nodes.suspects.put(members.get(1), members.get(2));
+        Map<SlotRange, NodeId> writers = new HashMap<>();
+        List<Long> sharedAtMs = new ArrayList<>();
+        nodes.fault = (node, task) -> {
+            if (task instanceof JobEffect.ReadRange read
+                    && !writers.computeIfAbsent(read.slots(), _ -> node).equals(node)) {
+                sharedAtMs.add(nodes.nowMs);
+            }
+            return null;
+        };
+
+        String id = nodes.ask(restoreInto("default"));
+        while (nodes.job(id).phase() == Job.Phase.WAITING
+                || !nodes.job(id).tally().isWhole()) {
+            nodes.pass(1);
+        }
+        long wholeMs = nodes.nowMs;
+        while (nodes.job(id).phase() == Job.Phase.RUNNING) {
+            nodes.pass(1);
+        }
+
+        assertThat(sharedAtMs).allMatch(ms -> ms - nodes.job(id).beganAtMs() >= 10_000);
+        assertThat(nodes.nowMs - wholeMs).isGreaterThanOrEqualTo(7_000);
+        assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
+    }
+
+    @Test
+    void aShortRestoreAmongAllMembersDoesNotWait() {
+        String id = nodes.ask(restoreInto("default"));
+
+        nodes.pass(5);
+
         assertThat(nodes.job(id).phase()).isEqualTo(Job.Phase.COMPLETED);
     }
 

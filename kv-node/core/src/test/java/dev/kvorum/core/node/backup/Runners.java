@@ -58,6 +58,9 @@ final class Runners {
     /** The shards whose intents stay. */
     final Set<Integer> undrained = new TreeSet<>();
 
+    /** By node, a member that only this node takes for dead. */
+    final Map<NodeId, NodeId> suspects = new TreeMap<>();
+
     Fault fault = Fault.NONE;
     Lineage.Scope scope = Lineage.Scope.CLUSTER;
     Bootstrap.@Nullable Origin origin;
@@ -144,10 +147,10 @@ final class Runners {
         for (int second = 0; second < seconds; second++) {
             nowMs += 1_000;
             for (NodeId node : alive) {
-                step(
-                        node,
-                        new JobInput.Observed(
-                                cluster.state, node.equals(alive.first()), alive, this::home, nowMs, policy));
+                SortedSet<NodeId> seen = new TreeSet<>(alive);
+                seen.removeIf(other -> other.equals(suspects.get(node)));
+                boolean leads = node.equals(alive.first());
+                step(node, new JobInput.Observed(cluster.state, leads, seen, this::home, nowMs, policy));
             }
             while (!due.isEmpty()) {
                 due.remove().run();
