@@ -514,7 +514,8 @@ public final class NodeProcess implements NodeView, ClusterControl, Loop.Node, E
                 .eventually(() -> Contexts.on(contexts.control(), ownCluster::close))
                 .eventually(() -> Contexts.on(contexts.control(), control::close))
                 .eventually(() -> Future.join(loops.stream().map(Loop::end).toList()))
-                .eventually(() -> closed(homeScan, storage, volumeWatch));
+                .eventually(() -> closed(homeScan, storage, volumeWatch)
+                        .onFailure(failure -> LOG.warn("the store was not closed", failure)));
     }
 
     Future<Void> closeLinks() {

@@ -58,8 +58,11 @@ final class ChildNode implements AutoCloseable {
 
     private void follow(Process started) {
         try (BufferedReader log = started.inputReader()) {
-            for (String line = log.readLine(); line != null && started.isAlive(); line = log.readLine()) {
-                onLine(line);
+            for (String line = log.readLine(); line != null; line = log.readLine()) {
+                lastLine = line.startsWith("\t") ? lastLine : line;
+                if (started.isAlive()) {
+                    onLine(line);
+                }
             }
         } catch (IOException killed) {
             // A kill closes the pipe, and no further line is wanted.
@@ -67,7 +70,6 @@ final class ChildNode implements AutoCloseable {
     }
 
     private void onLine(String line) {
-        lastLine = line;
         Trap set = trap;
         if (set != null && line.contains(set.text())) {
             set.sprung().complete(null);
