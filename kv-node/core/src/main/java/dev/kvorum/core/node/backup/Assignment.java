@@ -1,11 +1,13 @@
 package dev.kvorum.core.node.backup;
 
+import dev.kvorum.core.authority.state.NodeEntry;
 import dev.kvorum.core.backup.catalogue.BackupFailure;
 import dev.kvorum.core.backup.job.Job;
 import dev.kvorum.core.backup.job.JobChange;
 import dev.kvorum.core.backup.job.JobOrder;
 import dev.kvorum.core.backup.job.Setback;
 import dev.kvorum.core.ring.NodeId;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -65,8 +67,11 @@ final class Assignment {
     }
 
     private boolean seesAllMembers() {
-        return desk.state().nodes().values().stream()
-                .allMatch(node -> node.isCurrent() == desk.seen().alive().contains(node.id()));
+        List<NodeId> members = desk.state().nodes().values().stream()
+                .filter(NodeEntry::isCurrent)
+                .map(NodeEntry::id)
+                .toList();
+        return members.equals(List.copyOf(desk.seen().alive()));
     }
 
     private long youthMs() {
