@@ -130,14 +130,12 @@ final class KeyspaceCommands {
             List<VisibleKeys> covered = databases.stream()
                     .map(each -> VisibleKeys.of(each, Access.WRITE, user))
                     .toList();
-            var whole = new WholeDatabase(connection, writable);
             Supplier<Future<Void>> clear = () -> clears.covers(writable)
                     ? new ClusterWalk(connection, node.clusterKeys(), writable).hide(clears, keyNumber)
-                    : whole.deleteAtOnce(isOfAll ? "FLUSHALL" : "FLUSHDB", covered, counts)
-                            .compose(isDone -> isDone
-                                    ? Future.succeededFuture()
-                                    : whole.unlessAbandoned(() -> clear(connection, covered)));
-            Supplier<Future<Reply>> flush = () -> whole.unlessAbandoned(clear)
+                    : new WholeDatabase(connection, writable)
+                            .deleteAtOnce(isOfAll ? "FLUSHALL" : "FLUSHDB", covered, counts)
+                            .compose(isDone -> isDone ? Future.succeededFuture() : clear(connection, covered));
+            Supplier<Future<Reply>> flush = () -> clear.get()
                     .onFailure(_ -> connection.pipeline().onRefused(bucket.settings(), Gate.REFUSAL))
                     .map(Reply.OK);
             connection.listening().writeAlone(bucket, () -> end(connection, flush));
@@ -145,11 +143,12 @@ final class KeyspaceCommands {
     }
 
     private Future<Void> clear(RespConnection connection, List<VisibleKeys> databases) {
-        Future<Void> first = new ClusterWalk(connection, node.clusterKeys(), databases.getFirst()).clear();
-        return databases.size() == 1
-                ? first
-                : first.compose(_ -> clear(connection, databases.subList(1, databases.size()))
-                        .recover(ClusterWalk::afterDeletions));
+        Future<Void> cleared = new ClusterWalk(connection, node.clusterKeys(), databases.getFirst()).clear();
+        for (VisibleKeys further : databases.subList(1, databases.size())) {
+            var walk = new ClusterWalk(connection, node.clusterKeys(), further);
+            cleared = cleared.compose(_ -> walk.clearToo().recover(ClusterWalk::afterDeletions));
+        }
+        return cleared;
     }
 
     void countKeysInSlot(RespConnection connection, Arguments arguments) {

@@ -44,6 +44,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Walks over the keys of the whole cluster for one command. Its futures complete on the connection's loop, and
@@ -184,12 +185,23 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
      * because side by side each would delete every key again.
      */
     public Future<Void> clear() {
+        return clear(new WholeDatabase(connection, visible)::unlessAbandoned);
+    }
+
+    /** Like {@link #clear()}, for a further database of a flush that has begun. */
+    public Future<Void> clearToo() {
+        return clear(Supplier::get);
+    }
+
+    private Future<Void> clear(Function<Supplier<Future<Void>>, Future<Void>> starter) {
         var begun = new AtomicLong();
         long startNs = System.nanoTime();
         return connection
                 .loop()
                 .walks()
-                .runShared(List.of(visible, connection.choices().options().chosen()), walk -> clear(walk, begun))
+                .runShared(
+                        List.of(visible, connection.choices().options().chosen()),
+                        walk -> starter.apply(() -> clear(walk, begun)))
                 .onSuccess(_ -> {
                     if (begun.get() == 0) {
                         noteSharedDeletions(startNs);
@@ -203,9 +215,10 @@ public record ClusterWalk(RespConnection connection, ClusterKeys cluster, Visibl
         long startNs = System.nanoTime();
         var whole = new WholeDatabase(connection, visible);
         WholeCommand command = keyNumber == visible.bucket().keyNumber() ? WholeCommand.CLEAR : WholeCommand.CLEAR_ALL;
+        Supplier<Future<Void>> byShard = () -> leaders.clear(keyNumber, connection.presence());
         Future<Void> hidden = whole.isAvailable() && visible.bucket().crossSlot()
-                ? whole.run(command).compose(_ -> leaders.awaitMarks(keyNumber))
-                : connection.loop().walks().runShared(keyNumber, _ -> leaders.clear(keyNumber, connection.presence()));
+                ? whole.unlessAbandoned(() -> whole.run(command)).compose(_ -> leaders.awaitMarks(keyNumber))
+                : connection.loop().walks().runShared(keyNumber, _ -> whole.unlessAbandoned(byShard));
         return hidden.onSuccess(_ -> noteSharedDeletions(startNs));
     }
 

@@ -101,7 +101,7 @@ public record WholeDatabase(RespConnection connection, VisibleKeys visible) {
      * Begins a step of a flush, unless it has waited behind others until a request timeout after its client's close.
      * That client may have written newer keys since. Refusing at the close itself would fail {@code nc}.
      */
-    public <T> Future<T> unlessAbandoned(Supplier<Future<T>> step) {
+    <T> Future<T> unlessAbandoned(Supplier<Future<T>> step) {
         long lastMs = connection.loop().nowMs() - connection.loop().config().requestTimeoutMs();
         return connection.presence().hadClosedAt(lastMs)
                 ? Future.failedFuture(new Refusal(ErrorLines.of(ABANDONED)))
