@@ -100,6 +100,7 @@ public final class Backups {
     public void showRestoresTo(BiConsumer<Long, Map<Key, KvObject>> ofBackups, Consumer<Map<Key, KvObject>> ofPoints) {
         checker.restores = ofBackups;
         checker.points = ofPoints;
+        ambushes.stagger();
     }
 
     /** Lets the person leave most backups to a change log. */

@@ -17,6 +17,7 @@ final class CutAmbushes {
     private final World world;
     private final TransactionRun transactions;
     private final Dice dice;
+    private boolean staggers;
 
     CutAmbushes(World world, TransactionRun transactions, Dice dice) {
         this.world = world;
@@ -44,14 +45,21 @@ final class CutAmbushes {
                 && dice.chance(300 / world.authority().latest().shards().size());
     }
 
+    /** Also without busy transactions, lets the shards pause so far apart that a connection writes in between. */
+    void stagger() {
+        staggers = true;
+    }
+
     /** Lets a shard close or pin in the midst of a transaction. */
     void resume(Node node, Action step) {
-        if (!mayStrike()) {
+        if (mayStrike()) {
+            transactions.provoke();
+            node.later(dice.between(0L, dice.of(5_000, 30_000, 100_000)), step);
+        } else if (staggers && joint().number() == 1) {
+            node.later(dice.between(0L, 150_000L), step);
+        } else {
             step.run();
-            return;
         }
-        transactions.provoke();
-        node.later(dice.between(0L, dice.of(5_000, 30_000, 100_000)), step);
     }
 
     void onWaits() {
