@@ -15,9 +15,13 @@ public final class LoopStalls {
     /** The first tick after a stall may come before the loop has read any socket. */
     private static final int TICKS_BEHIND = 2;
 
-    private static final long NEVER = Long.MIN_VALUE / 2;
+    /** A socket that has been silent for so long has no backlog left at the client's host either. */
+    private static final int SILENCE_MS = 50;
+
+    static final long NEVER = Long.MIN_VALUE / 2;
 
     private volatile long tickedMs = NEVER;
+    private volatile long tickedBeforeMs = NEVER;
     private volatile long fromMs = NEVER;
     private volatile long toMs = NEVER;
     private volatile int ticksBehind;
@@ -30,12 +34,21 @@ public final class LoopStalls {
         }
         // A further stall does not begin the count again, or a loop that is always late would never write.
         ticksBehind = ticksBehind > 0 ? ticksBehind - 1 : hasStalled ? TICKS_BEHIND : 0;
+        tickedBeforeMs = tickedMs;
         tickedMs = nowMs;
     }
 
     /** Whether the loop's sockets may hold what has arrived during a stall. */
     boolean isBehind(long nowMs) {
         return isStalled(nowMs) || ticksBehind > 0;
+    }
+
+    /**
+     * Whether more of a backlog may come, a part of which was read at this time. Only a turn between two ticks shows
+     * silence. A client that goes on sending is believed in time for its writes.
+     */
+    boolean mayPourOn(long pouredMs, long nowMs) {
+        return tickedBeforeMs - pouredMs < SILENCE_MS && nowMs - toMs < AFTERMATH_MS / 2;
     }
 
     /** Whether a connection with these times has waited for the loop, and has closed meanwhile or soon after. */

@@ -19,10 +19,13 @@ public final class Presence {
 
     private static final long OPEN = Long.MAX_VALUE;
 
+    /** Less than a full socket holds. */
+    private static final int BACKLOG_BYTES = 32 << 10;
+
     /** What is known of the client. */
     public enum State {
         PRESENT,
-        /** Only reading the socket shows that TLS or a stream of HTTP/2 has ended. The write must wait a few ticks. */
+        /** Only reading the socket shows a close behind a backlog, or that of TLS or a stream. The write must wait. */
         IN_DOUBT,
         GONE
     }
@@ -33,6 +36,8 @@ public final class Presence {
     private final BooleanSupplier hasEnded;
     private volatile long closedMs = OPEN;
     private volatile boolean isGone;
+    private volatile long pouredMs = LoopStalls.NEVER;
+    private int backlogBytes;
 
     /**
      * @param loop the event loop that reads the connection
@@ -56,6 +61,22 @@ public final class Presence {
         return new Presence(loop, openedMs, hasClosed, hasEnded);
     }
 
+    /**
+     * The event loop has read bytes. If the socket was full during a stall, the client's host still has the rest of the
+     * pipeline, and sends the close only behind that.
+     */
+    public void onBytes(long nowMs, int count) {
+        backlogBytes = isInDoubt(nowMs) ? backlogBytes + count : 0;
+        if (backlogBytes >= BACKLOG_BYTES) {
+            backlogBytes = 0;
+            pouredMs = nowMs;
+        }
+    }
+
+    private boolean isInDoubt(long nowMs) {
+        return loop.isBehind(nowMs) || loop.mayPourOn(pouredMs, nowMs);
+    }
+
     /** The event loop has seen the client close the connection, or its sending side. */
     public void onClosed(long nowMs) {
         if (closedMs == OPEN) {
@@ -77,7 +98,7 @@ public final class Presence {
     /** For the connection's own event loop. */
     public State state(long nowMs) {
         noteIfGone(loop, nowMs);
-        return isGone ? State.GONE : loop.isBehind(nowMs) ? State.IN_DOUBT : State.PRESENT;
+        return isGone ? State.GONE : isInDoubt(nowMs) ? State.IN_DOUBT : State.PRESENT;
     }
 
     /** For a lane, whose event loop may have stalled alone. */

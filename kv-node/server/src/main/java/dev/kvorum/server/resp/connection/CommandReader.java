@@ -220,6 +220,7 @@ final class CommandReader implements Input {
         ByteBuf received = (ByteBuf) message;
         events.onDelivered();
         loop.commandMeter().received(received.readableBytes());
+        connection.presence().onBytes(loop.nowMs(), received.readableBytes());
         try {
             machine.onBytes(() -> {
                 if (!input.append(received)) {
