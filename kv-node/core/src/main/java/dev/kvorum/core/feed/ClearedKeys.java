@@ -23,6 +23,11 @@ final class ClearedKeys implements Leading.Listener {
     /** A page loads the lane like this many clients. */
     private static final int READS_AT_ONCE = 128;
 
+    /** Slower reads show that the nodes are saturated. Clients then queue behind them at each step of a transaction. */
+    private static final int PROMPT_MS = 10;
+
+    private static final int SLOW_READS_AT_ONCE = 16;
+
     private static final int RETRY_MS = 500;
     private static final int PROBE_EVERY_MS = 100;
 
@@ -230,8 +235,10 @@ final class ClearedKeys implements Leading.Listener {
         of.reads.forEach(OwnRead::failIfLate);
         of.reads.removeIf(OwnRead::isAnswered);
         while (!of.hasFailed && !of.unread.isEmpty() && of.reads.size() < window) {
+            long askedMs = here.nowMs();
             var read = new OwnRead(here, of.unread.remove(), found -> {
-                window = found.isEmpty() ? 1 : Math.min(READS_AT_ONCE, window + 1);
+                int most = here.nowMs() - askedMs <= PROMPT_MS ? READS_AT_ONCE : SLOW_READS_AT_ONCE;
+                window = found.isEmpty() ? 1 : Math.clamp(most, window - 1, window + 1);
                 of.hasFailed |= found.isEmpty();
                 mayGoOn = true;
             });

@@ -37,11 +37,13 @@ import dev.kvorum.core.ring.Feature;
 import dev.kvorum.core.ring.Key;
 import dev.kvorum.core.ring.Ring;
 import dev.kvorum.core.ring.SlotRange;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -98,6 +100,27 @@ class ClearingTest {
         assertThat(count()).isOne();
         assertThat(notices).isEmpty();
         assertThat(IntStream.range(0, 3)).noneMatch(node -> nodes.leaders(node).hasMarks(SHARD));
+    }
+
+    @Test
+    void fewValuesAreDeletedAtOnceWhileRoundsAreSlow() {
+        call("MSET" + IntStream.range(0, 400).mapToObj(n -> " {a}" + n + " 1").collect(Collectors.joining()));
+        clear(0);
+        ArrayDeque<ThreeLanes.Sent> late = new ArrayDeque<>();
+        nodes.lost = sent -> sent.message() instanceof LeaderMessage.Accepted && late.add(sent);
+        holdsScans = false;
+        heldScans.forEach(Runnable::run);
+
+        for (int round = 0; round < 200; round++) {
+            int before = storedValues(0).size();
+            for (; !late.isEmpty(); late.remove()) {
+                ThreeLanes.Sent sent = late.element();
+                nodes.tell(sent.to(), new ReplicationInput.Received(ThreeLanes.id(sent.from()), sent.message()));
+            }
+            nodes.run(20);
+            assertThat(before - storedValues(0).size()).isLessThanOrEqualTo(16);
+        }
+        assertThat(storedValues(0)).isEmpty();
     }
 
     @Test
