@@ -23,8 +23,8 @@ final class ClearedKeys implements Leading.Listener {
     /** A page loads the lane like this many clients. */
     private static final int READS_AT_ONCE = 128;
 
-    /** Slower reads show that the nodes are saturated. Clients then queue behind them at each step of a transaction. */
-    private static final int PROMPT_MS = 10;
+    /** Reads that queue for longer show saturated nodes. Clients then wait as long at each step of a transaction. */
+    private static final int MAX_QUEUED_MS = 10;
 
     private static final int SLOW_READS_AT_ONCE = 16;
 
@@ -94,6 +94,7 @@ final class ClearedKeys implements Leading.Listener {
     /** How many reads may be in flight. After a failure, as for lack of memory, it grows again from one. */
     private int window = 1;
 
+    private long fastestMs = Long.MAX_VALUE;
     private boolean mayGoOn;
 
     ClearedKeys(LaneState here, Leading leading) {
@@ -237,8 +238,7 @@ final class ClearedKeys implements Leading.Listener {
         while (!of.hasFailed && !of.unread.isEmpty() && of.reads.size() < window) {
             long askedMs = here.nowMs();
             var read = new OwnRead(here, of.unread.remove(), found -> {
-                int most = here.nowMs() - askedMs <= PROMPT_MS ? READS_AT_ONCE : SLOW_READS_AT_ONCE;
-                window = found.isEmpty() ? 1 : Math.clamp(most, window - 1, window + 1);
+                window = found.isEmpty() ? 1 : windowAfter(here.nowMs() - askedMs);
                 of.hasFailed |= found.isEmpty();
                 mayGoOn = true;
             });
@@ -247,6 +247,12 @@ final class ClearedKeys implements Leading.Listener {
         if (of.reads.isEmpty()) {
             onPageEnded(of);
         }
+    }
+
+    private int windowAfter(long readMs) {
+        fastestMs = Math.min(fastestMs, readMs);
+        int wanted = readMs - fastestMs <= MAX_QUEUED_MS ? READS_AT_ONCE : SLOW_READS_AT_ONCE;
+        return Math.clamp(wanted, window - 1, window + 1);
     }
 
     private void onPageEnded(Page ended) {

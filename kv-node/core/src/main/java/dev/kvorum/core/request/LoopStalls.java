@@ -43,12 +43,9 @@ public final class LoopStalls {
         return isStalled(nowMs) || ticksBehind > 0;
     }
 
-    /**
-     * Whether more of a backlog may come, a part of which was read at this time. Only a turn between two ticks shows
-     * silence. A client that goes on sending is believed in time for its writes.
-     */
-    boolean mayPourOn(long pouredMs, long nowMs) {
-        return tickedBeforeMs - pouredMs < SILENCE_MS && nowMs - toMs < AFTERMATH_MS / 2;
+    /** Whether a socket that was last read at this time has no backlog. Only a turn between two ticks shows that. */
+    boolean isSilenceSince(long readMs) {
+        return tickedBeforeMs - readMs >= SILENCE_MS;
     }
 
     /** Whether a connection with these times has waited for the loop, and has closed meanwhile or soon after. */

@@ -22,6 +22,9 @@ public final class Presence {
     /** Less than a full socket holds. */
     private static final int BACKLOG_BYTES = 32 << 10;
 
+    /** A client that sends for longer is there. */
+    private static final int MAX_POURING_MS = 1_000;
+
     /** What is known of the client. */
     public enum State {
         PRESENT,
@@ -37,6 +40,7 @@ public final class Presence {
     private volatile long closedMs = OPEN;
     private volatile boolean isGone;
     private volatile long pouredMs = LoopStalls.NEVER;
+    private volatile long pouringSinceMs = LoopStalls.NEVER;
     private int backlogBytes;
 
     /**
@@ -66,15 +70,20 @@ public final class Presence {
      * pipeline, and sends the close only behind that.
      */
     public void onBytes(long nowMs, int count) {
-        backlogBytes = isInDoubt(nowMs) ? backlogBytes + count : 0;
+        backlogBytes = isInDoubt(nowMs) && loop.hasStalledSince(openedMs, nowMs) ? backlogBytes + count : 0;
         if (backlogBytes >= BACKLOG_BYTES) {
             backlogBytes = 0;
+            pouringSinceMs = isPouring(nowMs) ? pouringSinceMs : nowMs;
             pouredMs = nowMs;
         }
     }
 
     private boolean isInDoubt(long nowMs) {
-        return loop.isBehind(nowMs) || loop.mayPourOn(pouredMs, nowMs);
+        return loop.isBehind(nowMs) || isPouring(nowMs);
+    }
+
+    private boolean isPouring(long nowMs) {
+        return nowMs - pouringSinceMs < MAX_POURING_MS && !loop.isSilenceSince(pouredMs);
     }
 
     /** The event loop has seen the client close the connection, or its sending side. */

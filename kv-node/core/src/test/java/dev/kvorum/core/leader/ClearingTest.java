@@ -103,7 +103,17 @@ class ClearingTest {
     }
 
     @Test
-    void fewValuesAreDeletedAtOnceWhileRoundsAreSlow() {
+    void fewValuesAreDeletedAtOnceWhileRoundsAreSlowerThanTheyWere() {
+        assertThat(mostDeletedAtOnce(40)).isEqualTo(16);
+    }
+
+    @Test
+    void roundsThatAreAlwaysSlowDoNotHoldTheDeletionBack() {
+        assertThat(mostDeletedAtOnce(20)).isGreaterThan(16);
+    }
+
+    /** A round takes 20 ms until the first value is deleted. */
+    private int mostDeletedAtOnce(int laterRoundMs) {
         call("MSET" + IntStream.range(0, 400).mapToObj(n -> " {a}" + n + " 1").collect(Collectors.joining()));
         clear(0);
         ArrayDeque<ThreeLanes.Sent> late = new ArrayDeque<>();
@@ -111,16 +121,18 @@ class ClearingTest {
         holdsScans = false;
         heldScans.forEach(Runnable::run);
 
+        int most = 0;
         for (int round = 0; round < 200; round++) {
             int before = storedValues(0).size();
             for (; !late.isEmpty(); late.remove()) {
                 ThreeLanes.Sent sent = late.element();
                 nodes.tell(sent.to(), new ReplicationInput.Received(ThreeLanes.id(sent.from()), sent.message()));
             }
-            nodes.run(20);
-            assertThat(before - storedValues(0).size()).isLessThanOrEqualTo(16);
+            nodes.run(before == 400 ? 20 : laterRoundMs);
+            most = Math.max(most, before - storedValues(0).size());
         }
         assertThat(storedValues(0)).isEmpty();
+        return most;
     }
 
     @Test

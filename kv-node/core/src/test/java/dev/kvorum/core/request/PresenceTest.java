@@ -62,6 +62,15 @@ class PresenceTest {
         assertThat(client.state(nowMs)).isEqualTo(State.PRESENT);
     }
 
+    @Test
+    void aFurtherStallDoesNotProlongThatSecond() {
+        read(FULL_READ, 200);
+        nowMs += LoopStalls.MIN_MS;
+        read(FULL_READ, 400);
+
+        assertThat(client.state(nowMs)).isEqualTo(State.PRESENT);
+    }
+
     private void read(int bytesPerTick, int forMs) {
         for (long untilMs = nowMs + forMs; nowMs < untilMs; ) {
             client.onBytes(nowMs, bytesPerTick);
